@@ -2,6 +2,7 @@ import type { Locator, Page } from "@playwright/test";
 import { DEMO } from "./fixtures/routes.ts";
 import { openSettled } from "./fixtures/settled.ts";
 import { expect, test } from "./fixtures/test.ts";
+import { openLaneMenu } from "./fixtures/viewer.ts";
 
 test.use({ settings: DEMO });
 
@@ -88,7 +89,7 @@ test("every plot has a text summary and a table view", async ({ page }) => {
 	for (const summary of summaries) expect(summary).toMatch(/^.+ of .+, last 10 s: /);
 
 	await openSettled(page, "/sensors/demo-person-1?window=10000");
-	const ecg = page.getByTestId("attribute-ecg");
+	const ecg = await openLaneMenu(page, "ecg");
 	await ecg.getByRole("button", { name: "Table" }).click();
 	await expect(ecg.getByRole("row")).toHaveCount(201);
 	await expect(ecg.getByRole("columnheader", { name: /mV/ })).toBeVisible();

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { graveFindings } from "./fixtures/axe-violations.ts";
 import { expect, test } from "./fixtures/test.ts";
+import { openLaneMenu } from "./fixtures/viewer.ts";
 
 const CALM_ECG = new URL("../packages/simulator/recordings/ecg/edb-e0103-250hz.csv.gz", import.meta.url);
 
@@ -15,6 +16,7 @@ test("an imported ECG gives its heart rate, variability and synchrony, or a reas
 	const body = `time,ecg\n${rows.join("\n")}`;
 	await fetch(`${platform.url}/api/imports?name=ecg.csv&sensor=calm`, { method: "POST", body });
 	await page.goto("/sensors/calm");
+	await openLaneMenu(page, "ecg");
 	await page.getByTestId("analyse-ecg").click();
 	const dialog = page.getByRole("dialog");
 	await dialog.getByLabel("Time range").selectOption("all");
@@ -47,23 +49,18 @@ test("an imported ECG gives its heart rate, variability and synchrony, or a reas
 	await expect(dialog.getByTestId("hrv")).not.toHaveText(result, { useInnerText: true });
 	await dialog.getByRole("button", { name: "Close" }).click();
 
-	const ecg = page.getByTestId("attribute-ecg");
-	await page.getByRole("button", { name: "5 min", exact: true }).click();
-	await expect(ecg).toContainText("Showing the heart rate");
-	await expect(ecg.getByRole("slider", { name: /^Heart rate from ECG/ })).toBeVisible();
+	await expect(page.getByRole("slider", { name: /^Heart rate from ECG/ })).toBeVisible();
 
 	await page.getByRole("button", { name: "10 s", exact: true }).click();
+	await openLaneMenu(page, "ecg");
 	await page.getByTestId("analyse-ecg").click();
 	await dialog.getByLabel("Time range").selectOption("shown");
 	await expect(dialog).toContainText("30 s are needed");
 	await expect(dialog.getByTestId("hrv")).toHaveCount(0);
-	await expect(ecg).not.toContainText("Showing the heart rate");
 
 	await fetch(`${platform.url}/api/imports?name=ecg.csv&sensor=ecg-copy`, { method: "POST", body });
 	await page.goto(`/compare?signals=calm/ecg,ecg-copy/ecg&window=240000&at=${start + 240_000}`);
-	await expect(page.getByTestId("compared-plot").first()).toContainText(
-		/^\s*Heart rate from ECG of calm\s+bpm/,
-	);
+	await expect(page.getByTestId("attribute-ecg")).toContainText(["calm: ECG", "ecg-copy: ECG"]);
 	await page.getByTestId("analyse-synchrony").click();
 	await expect(dialog.getByTestId("stored-synchrony")).toContainText(/Mean index\s*1\.00/);
 	expect(await graveFindings(page)).toEqual([]);
@@ -75,8 +72,10 @@ test("Compare opens with the frozen time range of the sensor's page", async ({ p
 	const at = Date.now() - 3_600_000;
 	await platform.api("/api/sensors/cuff/data", "POST", { timestamp: at - 1_000, heartrate: 64 });
 	await page.goto(`/sensors/cuff?window=240000&at=${at}`);
+	await openLaneMenu(page, "heartrate");
 	await page.getByRole("link", { name: "Compare", exact: true }).click();
-	await expect(page.getByTestId("compared-plot")).toBeVisible();
+	await expect(page.locator("h1")).toHaveText("Compare");
+	await expect(page.getByTestId("trend")).toBeVisible();
 	await expect(page).toHaveURL(new RegExp(`/compare.*window=240000&at=${at}`));
 });
 

@@ -1,5 +1,6 @@
 import { readTrends, watchTrends } from "./fixtures/chart-probe.ts";
 import { expect, test } from "./fixtures/test.ts";
+import { openLaneMenu, pointAt } from "./fixtures/viewer.ts";
 
 const BREATHING = { respiration: { attribute_type: "respiration", sampling_rate: 10 } };
 
@@ -23,35 +24,37 @@ test("signals of several people can be compared, and the URL restores the compar
 	await page.getByTestId("signal-search").fill("side-");
 	await page.getByTestId("add-alike").click();
 	await page.getByTestId("signals-done").click();
-	await expect(page.getByTestId("compared")).toHaveCount(3);
-	await expect(page.getByTestId("compared-plot")).toHaveCount(3);
+
+	await expect(page.getByTestId("trend")).toHaveCount(3);
 
 	await page.getByTestId("time-freeze").click();
-	const plot = page.getByTestId("trend").first();
-	await plot.hover({ position: { x: 900, y: 40 } });
-	const values = page.getByTestId("compared-value");
+	await pointAt(page, 0.85);
+	const values = page.getByTestId("panel-value");
 	const units = async () => {
 		const numbers = (await values.allInnerTexts()).map((text) => Number.parseFloat(text));
 		return numbers.map((value) => Math.floor(value / 10)).sort();
 	};
 	await expect.poll(units).toEqual([0, 1, 2]);
-	await page.getByTestId("compare-tables").click();
-	await expect(page.getByRole("table")).toHaveCount(3);
+	await (await openLaneMenu(page, "respiration")).getByTestId("lane-table").click();
+	await expect(page.getByRole("dialog").getByRole("row")).toHaveCount(201);
+	await page.keyboard.press("Escape");
 
+	await page.getByTestId("view-menu").click();
 	await page.getByTestId("arrange-together").click();
-	await expect(page.getByTestId("compared-plot")).toHaveCount(1);
+	await expect(page.getByTestId("trend")).toHaveCount(1);
 	await expect
 		.poll(
-			async () => [...(await readTrends(page)).keys()].filter((label) => /^Signals in/.test(label)).length,
+			async () =>
+				[...(await readTrends(page)).keys()].filter((label) => /^Ove.*Nele.*Pia/.test(label)).length,
 		)
 		.toBe(1);
 
 	const other = await context.newPage();
 	await other.goto(page.url());
 	await expect(other.getByTestId("compared")).toHaveCount(3);
-	await expect(other.getByTestId("compared-plot")).toHaveCount(1);
+	await expect(other.getByTestId("trend")).toHaveCount(1);
 	await expect(other.getByTestId("time-freeze")).toHaveText("Frozen");
-	await other.getByRole("button", { name: /^Remove .* of Ove$/ }).click();
+	await (await openLaneMenu(other, "respiration")).getByTestId("lane-hide").click();
 	await expect(other.getByTestId("compared")).toHaveCount(2);
 });
 
@@ -69,6 +72,7 @@ test("the time range can be set by date, by dragging and by keyboard", async ({ 
 	await page.mouse.up();
 	const dragMs = Date.now() - pressedAt;
 	await expect(page.getByTestId("zoom-select")).toHaveAttribute("aria-pressed", "false");
+	await page.getByTestId("zoom-selection").click();
 	// A quarter of the element's width, which includes the value axis. The live plot advances during the drag.
 	await expect.poll(window).toBeGreaterThan(14_000);
 	await expect.poll(window).toBeLessThan(17_000 + dragMs);

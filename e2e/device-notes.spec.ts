@@ -28,6 +28,6 @@ test("the mean heart rate excludes samples without skin contact", async ({ page,
 	belt.play("heartrate", (index) => (index < 20 ? 72 : 0), Date.now() - 40_000);
 	await page.goto("/sensors/belt?window=60000");
 	const panel = page.getByTestId("attribute-heartrate");
-	await expect(panel).toContainText(/mean\s*72/);
+	await expect(page.getByTestId("figures")).toContainText(/mean\s*72/);
 	await expect(panel).toContainText("the device reports no value");
 });

@@ -48,7 +48,7 @@ test("a recording is previewed, imported and exported", async ({ page }) => {
 	await page.getByRole("dialog").getByRole("link", { name: "morning run" }).click();
 	await expect(page.getByTestId("attribute-heartrate")).toBeVisible();
 	await expect(page.getByTestId("attribute-Marke")).toHaveCount(0);
-	await expect(page.getByText("replayed").first()).toBeVisible();
+	await expect(page.getByText("Imported from").first()).toBeVisible();
 
 	await page.getByTestId("export").click();
 	await page.getByTestId("export-format").selectOption("rr");

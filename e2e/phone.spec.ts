@@ -20,10 +20,10 @@ test("a phone navigates with the bottom bar and scrolls through time by tapping"
 	}
 	await navigateTo(page, "sensors");
 	await page.getByTestId("sensor-row").first().click();
-	await page.getByRole("button", { name: /^Scroll back/ }).click();
-	await expect(page.getByTestId("time-behind")).toHaveText(/^−/);
+	await page.getByTestId("time-freeze").click();
+	await expect(page).toHaveURL(/at=/);
 	await page.getByTestId("time-live").click();
-	await expect(page.getByTestId("time-behind")).toHaveText("now");
+	await expect(page).not.toHaveURL(/at=/);
 });
 
 test("the table of internal events needs no horizontal scrolling", async ({ page }) => {

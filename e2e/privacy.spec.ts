@@ -6,6 +6,7 @@ import { tileOf } from "./fixtures/lobby.ts";
 import { joinAsGuest, openMoreSignals } from "./fixtures/room.ts";
 import { confirmSignInLink } from "./fixtures/sign-in.ts";
 import { expect, test } from "./fixtures/test.ts";
+import { openLaneMenu } from "./fixtures/viewer.ts";
 
 test.use({ settings: { AUTH_MODE: "required" } });
 
@@ -172,7 +173,7 @@ test("a user sets up two-factor authentication and an alarm for an on/off signal
 		page.request.post(`/api/sensors/door/data?token=${token}`, { data: { open } });
 	await expect(await send("OFF")).toBeOK();
 	await page.goto("/sensors/door");
-	await page.getByTestId("alarm-open").click();
+	await (await openLaneMenu(page, "open")).getByTestId("lane-alarm").click();
 	await inspect(page, "alarm");
 	await page.getByTestId("threshold-save").click();
 	await expect(page.getByTestId("threshold-save")).toBeHidden();

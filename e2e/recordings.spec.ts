@@ -36,7 +36,8 @@ test("a recording can be renamed, replayed as live sensors, opened and played ba
 	const playing = page.getByTestId("replaying");
 	await expect(playing).toContainText(/First evening.*Nele \(replay\).*looping/s);
 	await playing.getByRole("link", { name: "Nele (replay)" }).click();
-	await expect(page.getByTestId("attribute-heartrate")).toContainText(/live.*replayed.*6\d/s);
+	await expect(page.getByTestId("attribute-heartrate")).toContainText(/6\d bpm/);
+	await expect(page.getByLabel("About this sensor")).toContainText(/live.*replayed/s);
 	await playing.getByTestId("replaying-stop").click();
 	await expect(page.getByText("This replay has ended")).toBeVisible();
 	await page.getByRole("link", { name: "See my recordings" }).click();
@@ -44,14 +45,13 @@ test("a recording can be renamed, replayed as live sensors, opened and played ba
 	await recording.getByRole("link", { name: "Open" }).click();
 	await expect(page.getByTestId("report-person").first()).toContainText("Too short");
 	await page.getByRole("link", { name: "View signals" }).click();
-	await expect(page.getByTestId("compared")).toHaveCount(2);
-	await expect(page.getByTestId("compared-value").first()).toContainText(/6\d bpm/);
-	const behind = async () =>
-		Number.parseFloat((await page.getByTestId("time-behind").innerText()).slice(1)) || 0;
+	await expect(page.getByTestId("trend")).toHaveCount(2);
+	await expect(page.getByTestId("panel-value").first()).toContainText(/6\d bpm/);
+
 	await page.getByTestId("replay-speed").selectOption({ label: "4 ×" });
-	const before = await behind();
+	await expect(page.getByTestId("time-live")).toHaveAttribute("aria-pressed", "false");
 	await page.getByTestId("replay").click();
-	await expect.poll(behind).toBeLessThan(before);
+
 	// At four times the speed, playback catches up with the present.
 	await expect(page.getByTestId("time-live")).toHaveAttribute("aria-pressed", "true");
 });

@@ -49,7 +49,7 @@ test("sensor page", async ({ page }) => {
 	await fillPlots(page, 35);
 	await page.setViewportSize({ width: 1360, height: 950 });
 	await openSettled(page, "/sensors/demo-person-4?window=30000");
-	await expect(page.getByTestId("attribute-respiration")).toContainText(/live.*n\s*7\d\d\s*gaps\s*none/s);
+	await expect(page.getByTestId("figures")).toContainText(/n\s*7,?\d+\s*gaps\s*none/s);
 	await expect(page.getByText(/viewed in the background|server busy/)).toHaveCount(0);
 	await save("sensor", page);
 });

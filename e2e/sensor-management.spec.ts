@@ -1,5 +1,6 @@
 import { graveFindings } from "./fixtures/axe-violations.ts";
 import { expect, test } from "./fixtures/test.ts";
+import { openLaneMenu } from "./fixtures/viewer.ts";
 
 const ORANGERY = {
 	id: "orangery",
@@ -12,6 +13,7 @@ test("a sensor can be given a colour and an axis range, starred and hidden", asy
 	sensor.play("temperature", () => 20);
 	await page.goto("/sensors/orangery");
 	const panel = page.getByTestId("attribute-temperature");
+	await openLaneMenu(page, "temperature");
 	await panel.getByTestId("attribute-care").click();
 	await panel.getByLabel("Axis minimum").fill("0");
 	await panel.getByLabel("Axis maximum").fill("50");
@@ -19,6 +21,7 @@ test("a sensor can be given a colour and an axis range, starred and hidden", asy
 	expect(await graveFindings(page)).toEqual([]);
 	await panel.getByTestId("care-save").click();
 	await expect(panel.getByRole("dialog")).toHaveCount(0);
+	await openLaneMenu(page, "temperature");
 	await panel.getByTestId("attribute-care").click();
 	await expect(panel.getByLabel("Axis maximum")).toHaveValue("50");
 	await expect(panel.getByLabel("pink")).toBeChecked();
@@ -73,7 +76,7 @@ test("samples are shifted, marked as missing and rescaled, and each edit is undo
 		platform.api<object>(`/api/sensors/attic/attributes/temperature/history?from=${t0 - 600_000}`);
 	await expect.poll(() => stored().catch(() => ({}))).toMatchObject({ t0, samples: 100 });
 	await page.goto("/sensors/attic");
-	const panel = page.getByTestId("attribute-temperature");
+	const panel = page.getByTestId("figures");
 	await expect(panel).toContainText("85.0");
 	await page.getByTestId("sensor-care").click();
 	await page.getByText("Repair samples").click();

@@ -1,5 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { expect, test } from "./fixtures/test.ts";
+import { openLaneMenu } from "./fixtures/viewer.ts";
 
 const ID = "lab:probe 7.a";
 const TEMPERATURE = { attribute_type: "temperature", sampling_rate: 10 };
@@ -18,6 +19,7 @@ test("custom sensor and signal names persist when the device reconnects", async 
 	await page.getByTestId("care-save").click();
 	await expect(page.getByRole("heading", { level: 1 })).toHaveText("Greenhouse");
 	const panel = page.getByTestId("attribute-temperature");
+	await openLaneMenu(page, "temperature");
 	await panel.getByTestId("attribute-care").click();
 	await panel.getByLabel("Name").fill("Soil");
 	await panel.getByTestId("care-save").click();
@@ -45,6 +47,7 @@ test("a sensor page opens by link and by URL when its ID has special characters"
 	await page.reload();
 	await expect(page.locator("header").first()).toContainText(ID);
 	await expect(value).toHaveText(/21\.5\s*°C/);
+	await openLaneMenu(page, "temperature");
 	await expect(page.getByTestId("attribute-temperature").locator(".tag")).toHaveCount(0);
 	await page.getByTestId("attribute-temperature").getByRole("button", { name: "Raw samples" }).click();
 	await expect(page.getByRole("cell", { name: "21.5" }).first()).toBeVisible();
@@ -74,6 +77,7 @@ test("the CSV of a window contains exactly the recorded samples, with unit, prov
 	await expect.poll(() => stored().catch(() => 0)).toBe(recorded.length);
 
 	await page.goto("/sensors/csv%3A1?window=60000");
+	await openLaneMenu(page, "temperature");
 	await expect(page.getByTestId("attribute-temperature").locator(".tag")).toHaveText("replayed");
 	await expect(page.locator("main")).toContainText("Harbour archive");
 	const download = page.waitForEvent("download");
@@ -114,9 +118,10 @@ test("an ECG shows the medical disclaimer, and an unknown heart rate if it is to
 	};
 	sensor.play("ecg", noise, Date.now() - 20_000);
 	await page.goto("/sensors/noisy-ecg");
-	await expect(page.getByTestId("attribute-ecg")).toContainText("Not a medical device");
+	await expect(page.locator("main")).toContainText("Not a medical device");
 	const heading = page.getByRole("heading", { name: "Heart rate from ECG", exact: true });
 	const heart = page.locator('[data-testid^="attribute-"]').filter({ has: heading });
+	await expect(heart).toContainText(/—\s*bpm\s*signal too noisy/);
+	await heart.getByTestId("lane-menu").click();
 	await expect(heart).toContainText("derived from ecg");
-	await expect(heart.getByTestId("panel-value")).toHaveText(/unknown\s*signal too noisy/);
 });

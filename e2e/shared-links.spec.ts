@@ -51,7 +51,7 @@ test("a link to a past time fills the tiles from history and offers a comparison
 	await page.getByTestId("long-past").getByRole("link").click();
 	await expect(page.locator("h1")).toHaveText("Compare");
 	await expect(page).toHaveURL(new RegExp(`at=${at}`));
-	await expect(page.getByTestId("compared")).toContainText("long-ago");
+	await expect(page.getByTestId("trend")).toHaveAccessibleName(/long-ago/);
 });
 
 test("playback survives a reload, and resumes when the user navigates back", async ({ page, device }) => {

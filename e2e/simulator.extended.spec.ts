@@ -1,6 +1,7 @@
 import { lobby, tileOf } from "./fixtures/lobby.ts";
 import { navigateTo } from "./fixtures/navigation.ts";
 import { expect, test } from "./fixtures/test.ts";
+import { openLaneMenu } from "./fixtures/viewer.ts";
 
 const YAML = `version: 1
 seed: 3
@@ -37,7 +38,8 @@ test("a scenario starts and stops, and its data is labelled as simulated", async
 	await expect(page.locator("h1")).toHaveText(sensor!.sensor_name);
 	for (const { attribute_id, provenance, derived_from } of sensor!.attributes) {
 		const badge = derived_from === null ? provenance : `derived from ${derived_from}`;
-		await expect(page.getByTestId(`attribute-${attribute_id}`).locator(".tag").first()).toHaveText(badge);
+		await expect((await openLaneMenu(page, attribute_id)).locator(".tag")).toHaveText(badge);
+		await page.keyboard.press("Escape");
 	}
 	await page.goto(lobby(sensor!.sensor_name));
 	await expect(tileOf(page, sensor!.sensor_id)).toContainText("simulated");

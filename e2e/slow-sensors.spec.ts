@@ -46,10 +46,12 @@ test("slow sensors and switches show their last value, its age and the last hour
 	await expect(page.getByTestId("person-card")).toContainText(/64\s*bpm\s*\d.* old/);
 
 	await page.goto("/sensors/pump");
-	await expect(page.getByTestId("slow-trend")).toContainText("4 changes");
+	await page.getByTestId("window-86400000").click();
+	const periods = page.getByTestId("event-list").getByRole("listitem");
+	await expect(periods).toHaveCount(5);
 	await platform.api("/api/sensors/pump/data", "POST", { state: "OFF" });
 	await expect(page.getByTestId("panel-value")).toHaveText("off");
-	await expect(page.getByTestId("slow-trend")).toContainText("5 changes");
+	await expect(periods).toHaveCount(6);
 });
 
 test("the MQTT example works as shown, and its connectors have distinct names", async ({

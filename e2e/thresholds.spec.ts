@@ -5,6 +5,7 @@ import { text } from "node:stream/consumers";
 import { setTimeout } from "node:timers/promises";
 import { graveFindings } from "./fixtures/axe-violations.ts";
 import { expect, test } from "./fixtures/test.ts";
+import { openLaneMenu } from "./fixtures/viewer.ts";
 
 const WARMTH = { temperature: { attribute_type: "temperature", sampling_rate: 2, unit: "°C" } };
 
@@ -29,6 +30,7 @@ test("a threshold raises an alarm that can be shown in the chart and acknowledge
 	await page.keyboard.press("Enter");
 	await expect(page.getByRole("dialog")).toHaveCount(0);
 	// Axis limits are also entered in the display unit.
+	await openLaneMenu(page, "temperature");
 	await page.getByTestId("attribute-care").click();
 	await page.getByLabel("Axis maximum (°F)").fill("302");
 	await page.keyboard.press("Enter");

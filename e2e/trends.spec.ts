@@ -55,7 +55,7 @@ test("a trend breaks at a gap and counts it", async ({ page, device }) => {
 	};
 	// A briefly delayed device adds a second gap until its samples arrive.
 	await expect.poll(broken).toEqual([1, 1]);
-	await expect(page.getByTestId("attribute-temperature")).toContainText("1 (10 s)");
+	await expect(page.getByTestId("figures")).toContainText("1 (10 s)");
 });
 
 test("samples dropped under server load appear as a gap with that reason", async ({
@@ -74,7 +74,7 @@ test("samples dropped under server load appear as a gap with that reason", async
 	await platform.setLoad("normal");
 	await expect.poll(() => sensor.stream.config.paused).toBe(false);
 	const resumedAt = Date.now();
-	const panel = page.getByTestId("attribute-respiration");
+	const panel = page.getByTestId("figures");
 	const words = /1 \(\d+(\.\d)? s\): left out while the server was busy/;
 	await page.goto("/sensors/left-out?window=60000");
 	await expect(panel).toContainText(words);
@@ -124,11 +124,14 @@ test("the arrow keys move one cursor across all trends of a sensor", async ({ pa
 	await page.getByTestId("time-freeze").click();
 	await panel("temperature").getByTestId("trend").focus();
 	for (let step = 0; step < 3; step++) await page.keyboard.press("ArrowLeft");
-	const instant = (id: string) => panel(id).getByTestId("panel-value").locator(".at");
-	await expect(instant("temperature")).toHaveText(/\d\d:\d\d:\d\d/);
-	expect(await instant("humidity").textContent()).toBe(await instant("temperature").textContent());
+	await expect(page.getByTestId("cursor-time")).toHaveText(/\d\d:\d\d:\d\d/);
+	const instant = await page.getByTestId("cursor-time").innerText();
+	await expect(panel("humidity").getByTestId("trend")).toHaveAttribute(
+		"aria-valuetext",
+		new RegExp(`^${instant}, \\d+`),
+	);
 	await expect(panel("temperature").getByTestId("panel-value")).toHaveText(/\d+\.\d °C/);
 	await expect(panel("temperature").getByTestId("trend")).toHaveAttribute("aria-valuetext", /, \d+\.\d+ °C$/);
 	await page.keyboard.press("Escape");
-	await expect(instant("humidity")).toHaveCount(0);
+	await expect(page.getByTestId("cursor-time")).toHaveCount(0);
 });

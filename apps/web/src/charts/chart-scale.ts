@@ -10,7 +10,7 @@ export interface Band {
 }
 
 /** Returns the smallest of 1, 2, 5, 10, 20 … that is at least `least`. */
-function roundStep(least: number): number {
+export function roundStep(least: number): number {
 	const power = 10 ** Math.floor(Math.log10(least));
 	return power * [1, 2, 5, 10].find((factor) => power * factor >= least)!;
 }

@@ -97,8 +97,7 @@ function moveElements(xOf: (at: number) => number, left: number, right: number):
 
 span {
 	position: absolute;
-	/* Above the time axis, if the plot has one. */
-	bottom: calc(var(--time-axis, 0px) + var(--raised, 0px) + 2px);
+	bottom: calc(var(--raised, 0px) + 2px);
 	left: 4px;
 	max-width: 140px;
 	padding: 0 5px;

@@ -6,6 +6,9 @@ import { viewClock } from "../stores/clock/view-clock.svelte.ts";
 import { pulse } from "../stores/pulse.svelte.ts";
 import { playingSpeed } from "../text/playing-time.ts";
 
+/** `onplay` is called before a replay starts. */
+const { onplay }: { onplay?: () => void } = $props();
+
 let speed = $state(1);
 
 const isPlaying = $derived(viewClock.replaySpeed > 0);
@@ -21,6 +24,11 @@ $effect(() => {
 	if (viewClock.replaySpeed > 1 && viewClock.behindMs() === 0) viewClock.goLive();
 });
 
+function toggle(): void {
+	if (!isPlaying) onplay?.();
+	viewClock.replay(isPlaying ? 0 : speed);
+}
+
 function choose(chosen: number): void {
 	speed = chosen;
 	if (isPlaying) viewClock.replay(chosen);
@@ -31,7 +39,7 @@ function choose(chosen: number): void {
 	type="button"
 	aria-label={isPlaying ? "Pause" : "Play from here"}
 	data-testid="replay"
-	onclick={() => viewClock.replay(isPlaying ? 0 : speed)}
+	onclick={toggle}
 >
 	{#if isPlaying}
 		<Pause size={16} aria-hidden="true" />

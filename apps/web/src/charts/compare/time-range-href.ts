@@ -1,4 +1,5 @@
 import type { SensorSummary } from "@sensocto/protocol";
+import { heartRateInstead } from "../readout/long-ecg.ts";
 import { primaryAttribute } from "../readout/primary-attribute.ts";
 import { isTrendWindow } from "../trend/trend-window.ts";
 import { compareHref, MAX_SIGNALS } from "./compare-query.ts";
@@ -10,12 +11,14 @@ export function timeRangeHref(
 	find: (sensorId: string) => SensorSummary | undefined,
 	nowMs: number,
 ): string {
-	const signals = recordedSensors({ from, sensors }, find).flatMap((sensor) => {
-		const attribute = primaryAttribute(sensor);
-		return attribute ? [{ sensorId: sensor.sensor_id, attributeId: attribute.attribute_id }] : [];
-	});
 	const end = to === null ? Math.round(nowMs) : Date.parse(to);
 	const windowMs = Math.max(1_000, end - Date.parse(from));
+	const signals = recordedSensors({ from, sensors }, find).flatMap((sensor) => {
+		const primary = primaryAttribute(sensor);
+		const attribute = primary && (heartRateInstead(sensor, primary, windowMs) ?? primary);
+		return attribute ? [{ sensorId: sensor.sensor_id, attributeId: attribute.attribute_id }] : [];
+	});
+
 	const shown = isTrendWindow(windowMs) ? `&window=${windowMs}&at=${end}` : `&at=${end}`;
 	return compareHref(signals.slice(0, MAX_SIGNALS)) + shown;
 }

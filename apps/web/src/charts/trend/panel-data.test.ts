@@ -18,9 +18,6 @@ const source = (times: readonly number[], values: readonly number[]) => {
 const line = (of: PanelLine["source"], scale = 1): PanelLine => ({
 	source: of,
 	component: 0,
-	label: "",
-	token: "--s1",
-	dash: [],
 	shown: { scale, offset: 0 },
 });
 const view = { fromMs: 0, toMs: 100, pixelMs: 1 };

@@ -7,17 +7,13 @@ import type { TrendSegment } from "./data/trend-segment.ts";
 export interface PanelSource {
 	/** Returns the current samples in time order. Called on every redraw. */
 	readonly segments: () => readonly TrendSegment[];
-	/** Returns a number that increases when the samples change. */
-	readonly version: () => number;
 }
 
-/** One line of a panel: its source, component and style. */
+/** One line of a panel: a component of a source. */
 export interface PanelLine {
 	readonly source: PanelSource;
 	readonly component: number;
-	readonly label: string;
-	readonly token: string;
-	readonly dash: readonly number[];
+
 	/** Conversion from the samples' unit to the panel's unit. */
 	readonly shown: UnitRelation;
 }
@@ -28,7 +24,7 @@ export interface PanelData extends Omit<TrendData, "ys"> {
 }
 
 /** Returns the distinct sources of the lines. */
-export function sourcesOf(lines: readonly PanelLine[]): readonly PanelSource[] {
+function sourcesOf(lines: readonly PanelLine[]): readonly PanelSource[] {
 	return [...new Set(lines.map(({ source }) => source))];
 }
 

@@ -2,40 +2,46 @@
 import type { AttributeType } from "@sensocto/protocol";
 import { pulse } from "../../stores/pulse.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
-import { roundedText } from "../../text/number-text.ts";
+import { roundedText, significantText } from "../../text/number-text.ts";
+import { toShown } from "../../text/shown-unit.ts";
 import ScrollRegion from "../../ui/scroll-region.svelte";
+import { fieldUnit } from "../readout/field-unit.ts";
 import { fieldText } from "../readout/value-text.ts";
 import type { AttributeTrack } from "./data/attribute-track.svelte.ts";
 import { firstAtOrAfter } from "./data/trend-segment.ts";
 import { instantText } from "./time-text.ts";
-import type { TrendAxis } from "./trend-axis.svelte.ts";
+import type { TimeRange } from "./trend-axis.svelte.ts";
 
 interface Props {
 	track: AttributeTrack;
-	axis: TrendAxis;
+	/** Returns the window, in the time of the track. */
+	range: () => TimeRange;
 	type: AttributeType;
 	unit: string | null;
 	label: string;
 }
 
-const { track, axis, type, unit, label }: Props = $props();
+const { track, range, type, unit, label }: Props = $props();
 
 /** Maximum number of rows. The CSV export contains all samples. */
 const MAX_ROWS = 200;
 
-const second = $derived(axis.live ? Math.floor(pulse.tick / 4) : axis.span().toMs);
+function cellText(field: number, value: number): string {
+	if (type.fields[field]?.states) return fieldText(type, field, value, unit).text;
+	return significantText(toShown(fieldUnit(type, field, unit), value), type.precision === 64 ? 12 : 7);
+}
+
+const second = $derived(Math.floor(pulse.tick / 4));
 const rows = $derived.by(() => {
 	second;
-	const { fromMs, toMs } = axis.span();
+	const { fromMs, toMs } = range();
 	const found: { at: number; cells: string[] }[] = [];
 	for (const segment of track.segments().toReversed()) {
 		for (let index = segment.length - 1; index >= 0 && found.length < MAX_ROWS; index--) {
 			const at = segment.time(index);
 			if (at < fromMs) break;
 			if (at > toMs) continue;
-			const cells = type.fields.map(
-				(_, field) => fieldText(type, field, segment.value(index, field), unit).text,
-			);
+			const cells = type.fields.map((_, field) => cellText(field, segment.value(index, field)));
 			found.push({ at, cells });
 		}
 	}
@@ -43,7 +49,7 @@ const rows = $derived.by(() => {
 });
 const total = $derived.by(() => {
 	second;
-	const { fromMs, toMs } = axis.span();
+	const { fromMs, toMs } = range();
 	return track
 		.segments()
 		.reduce((sum, segment) => sum + firstAtOrAfter(segment, toMs) - firstAtOrAfter(segment, fromMs), 0);

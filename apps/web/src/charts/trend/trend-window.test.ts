@@ -10,7 +10,7 @@ it("defaults to a window that suits the fastest signal", () => {
 	expect(defaultWindow([])).toBe(3_600_000);
 });
 
-it("accepts any window from one second to two years, in integer milliseconds", () => {
-	expect([1000, 7_345, 30 * 86_400_000].every(isTrendWindow)).toBe(true);
-	expect([999, 1500.5, Number.NaN, 4 * 366 * 86_400_000].some(isTrendWindow)).toBe(false);
+it("accepts any window from 5 ms to 50 years, in integer milliseconds", () => {
+	expect([5, 7_345, 30 * 86_400_000].every(isTrendWindow)).toBe(true);
+	expect([4, 1500.5, Number.NaN, 51 * 366 * 86_400_000].some(isTrendWindow)).toBe(false);
 });

@@ -1,11 +1,12 @@
 import { DAY_MS, HOUR_MS } from "@sensocto/protocol";
+import type { TimeRange } from "./trend-axis.svelte.ts";
 
 /** Preset window lengths on pages with history: 10 s, 1 min, 5 min, 1 h, 24 h. Zooming gives other lengths. */
 export const TREND_WINDOWS: readonly number[] = [10_000, 60_000, 300_000, HOUR_MS, DAY_MS];
 
 /** Zoom limits: the minimum and maximum window length. */
-export const MIN_WINDOW_MS = 1_000;
-export const MAX_WINDOW_MS = 2 * 366 * DAY_MS;
+const MIN_WINDOW_MS = 5;
+const MAX_WINDOW_MS = 50 * 366 * DAY_MS;
 
 /** Whether pages with history can show a window of this length. */
 export function isTrendWindow(ms: number): boolean {
@@ -20,4 +21,21 @@ export function defaultWindow(intervalsMs: readonly number[]): number {
 	// Events have no rate, and report an interval of one day.
 	if (fastest > 90_000 && fastest < DAY_MS) return DAY_MS;
 	return fastest <= 10_000 ? 300_000 : HOUR_MS;
+}
+
+/** Returns the window for a range. Its length is limited around its centre, and it lies within the bounds. */
+export function fittedWindow(
+	range: TimeRange,
+	bounds: TimeRange | undefined,
+): { toMs: number; windowMs: number } {
+	const { fromMs: first, toMs: last } = bounds ?? { fromMs: 0, toMs: Number.POSITIVE_INFINITY };
+	const lengthMs = Math.min(range.toMs - range.fromMs, last - first, MAX_WINDOW_MS);
+	const windowMs = Math.round(Math.max(MIN_WINDOW_MS, lengthMs));
+	const toMs = (range.fromMs + range.toMs + windowMs) / 2;
+	return { toMs: Math.max(first + windowMs, Math.min(last, toMs)), windowMs };
+}
+
+/** Returns a range that is `byMs` later. */
+export function shiftedRange({ fromMs, toMs }: TimeRange, byMs: number): TimeRange {
+	return { fromMs: fromMs + byMs, toMs: toMs + byMs };
 }

@@ -4,6 +4,7 @@ import type { GuidedSession } from "@sensocto/protocol/schemas";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { type Recording, recordingApi } from "../../api/recording-api.ts";
 import { recordedSensors } from "../../charts/compare/recorded-sensors.ts";
+import ExportSignals from "../../features/export/export-signals.svelte";
 import PageHeader from "../../features/page-header/page-header.svelte";
 import { activeRecording } from "../../features/recordings/active-recording.svelte.ts";
 import PlayLive from "../../features/replays/play-live.svelte";
@@ -20,7 +21,6 @@ import { duration } from "../../text/duration.ts";
 import { word } from "../../text/word.ts";
 import EmptyState from "../../ui/empty-state.svelte";
 import Loading from "../../ui/loading.svelte";
-import ExportSignals from "../export/export-signals.svelte";
 
 const attempt = new Attempt();
 let all = $state.raw<readonly Recording[]>();

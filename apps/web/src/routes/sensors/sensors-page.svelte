@@ -1,5 +1,6 @@
 <script lang="ts">
 import { MediaQuery } from "svelte/reactivity";
+import ExportSignals from "../../features/export/export-signals.svelte";
 import PageHeader from "../../features/page-header/page-header.svelte";
 import { favorites } from "../../stores/account/favorites.svelte.ts";
 import { person } from "../../stores/account/me.svelte.ts";
@@ -12,7 +13,6 @@ import { counted } from "../../text/counted.ts";
 import { roundedText } from "../../text/number-text.ts";
 import EmptyState from "../../ui/empty-state.svelte";
 import Loading from "../../ui/loading.svelte";
-import ExportSignals from "../export/export-signals.svelte";
 import { attributeState } from "./attribute-state.ts";
 import ConnectDevice from "./connect-device.svelte";
 import ImportFiles from "./import/import-files.svelte";

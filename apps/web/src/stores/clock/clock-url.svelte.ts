@@ -78,3 +78,25 @@ export function goLiveOnNavigation(): void {
 		});
 	});
 }
+
+/** Returns the clock's parameters as they are now. The URL follows them only after a delay. */
+function currentClockQuery(): Record<string, string | null> {
+	const { heldAt, replaySpeed, windowMs } = viewClock;
+	return writeClockQuery(
+		heldAt === undefined ? undefined : viewClock.end(),
+		{ windowMs, isDefault: false },
+		replaySpeed,
+	);
+}
+
+/** Returns this page's URL with its window. The URL of a live view has no time, so it stays live. */
+export function clockHref(): string {
+	const entries = Object.entries({ ...Object.fromEntries(router.query), ...currentClockQuery() });
+	return `${router.path}?${new URLSearchParams(entries.filter((entry): entry is [string, string] => entry[1] !== null))}`;
+}
+
+/** Lets Back return to the current window and time. Call it before changing them. */
+export function addClockToHistory(): void {
+	router.setQuery(currentClockQuery());
+	router.addEntry();
+}

@@ -4,7 +4,7 @@ import type { PageName } from "./route-match.ts";
 export const HELP_OF_PAGE: Partial<Record<PageName, string>> = {
 	admin: "monitoring",
 	alarms: "alarms",
-	compare: "guide-researcher",
+	compare: "viewer",
 	conditions: "analysis#results-by-condition",
 	"iroh-gossip": "room-storage",
 	"join-ticket": "room-storage",
@@ -21,7 +21,7 @@ export const HELP_OF_PAGE: Partial<Record<PageName, string>> = {
 	"room-settings": "rooms#roles-and-permissions",
 	rooms: "guide-group-host",
 	sense: "phone",
-	sensor: "sensors",
+	sensor: "viewer",
 	sensors: "sensors",
 	statistics: "statistics",
 	sessions: "sessions#sessions",

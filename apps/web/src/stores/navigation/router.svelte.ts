@@ -85,6 +85,13 @@ class Router {
 		this.#read();
 	}
 
+	/** Adds a history entry with the current URL, so that Back undoes the next changes of the query. */
+	addEntry(): void {
+		this.#place.keep();
+		history.pushState(null, "", location.href);
+		this.#read();
+	}
+
 	/** Returns `path` with the named parameters copied from the current query, if present. */
 	keeping(names: readonly string[], path: string): string {
 		const carried = new URLSearchParams([...this.query].filter(([name]) => names.includes(name)));

@@ -16,11 +16,9 @@ interface Props {
 	/** Colour token of the sensor. */
 	token: string;
 	height: number;
-	/** Margins left and right of the timeline, in CSS pixels, to align it with plots that have axes. */
-	inset?: readonly [left: number, right: number];
 }
 
-const { sources, offsetMs, type, token, height, inset = [6, 6] }: Props = $props();
+const { sources, offsetMs, type, token, height }: Props = $props();
 
 /** A mark is labelled only if the next one is at least this fraction of the width away. */
 const MIN_LABEL_SPACE = 0.12;
@@ -61,7 +59,7 @@ const words = $derived.by(() => {
 	style:height="{height}px"
 	style:color="var({token})"
 >
-	<div class="line relative h-8.5 border-b border-b-line" style:margin="0 {inset[1]}px 0 {inset[0]}px">
+	<div class="line relative h-8.5 border-b border-b-line mx-1.5">
 		{#each labelledMarks as mark, index (index)}
 			<span
 				class="mark"
@@ -74,7 +72,7 @@ const words = $derived.by(() => {
 			</span>
 		{/each}
 	</div>
-	<p class="text-caption" style:margin-left="{inset[0]}px">
+	<p class="text-caption ml-1.5">
 		{words}
 		in the last {duration(viewClock.windowMs)}
 	</p>

@@ -1,10 +1,16 @@
 <script lang="ts">
 import { plotLoop } from "../../charts/sweep/plot-loop.ts";
 import { viewClock } from "../../stores/clock/view-clock.svelte.ts";
+import { SampleRing } from "../../stores/streams/sample-ring.ts";
 import { gazeTrail } from "./gaze-trail.ts";
 import type { MotionViewProps } from "./motion-view-props.ts";
 
-const { buffer, token, delayMs, height, name }: MotionViewProps = $props();
+interface Props extends MotionViewProps {
+	/** Returns the components of the sample to show instead of the stream. */
+	still?: (() => readonly number[] | undefined) | undefined;
+}
+
+const { buffer, token, delayMs, height, name, still }: Props = $props();
 
 /** Aspect ratio of the drawn field of view (4:3). */
 const ASPECT_RATIO = 1.33;
@@ -13,12 +19,21 @@ let trail: SVGPolylineElement;
 let dot: SVGCircleElement;
 const stream = $derived(buffer);
 
+const stillRing = $derived.by(() => {
+	if (still === undefined) return undefined;
+	const ring = new SampleRing(stream.ring.stride, false);
+	const values = still();
+	if (values) ring.append(0, [0], values, 0);
+	return ring;
+});
+
 $effect(() => {
+	const ring = stillRing;
 	let lastDrawn = Number.NaN;
 	return plotLoop.add({
 		frame: () => {
 			const end = viewClock.end() - stream.offsetMs - (viewClock.mode === "live" ? delayMs : 0);
-			const gaze = gazeTrail(stream.ring, end);
+			const gaze = ring ? gazeTrail(ring, 0) : gazeTrail(stream.ring, end);
 			if (gaze?.t === lastDrawn) return;
 			lastDrawn = gaze?.t ?? Number.NaN;
 			trail.setAttribute("points", gaze?.path ?? "");

@@ -5,7 +5,12 @@ import { viewClock } from "../../stores/clock/view-clock.svelte.ts";
 import type { MotionViewProps } from "./motion-view-props.ts";
 import { stickFigure } from "./stick-figure.ts";
 
-const { buffer, token, delayMs, height, name }: MotionViewProps = $props();
+interface Props extends MotionViewProps {
+	/** Returns the sample to show instead of the stream. */
+	still?: (() => { t: number; value: JsonValue } | undefined) | undefined;
+}
+
+const { buffer, token, delayMs, height, name, still }: Props = $props();
 
 let shown = $state.raw<{ t: number; value: JsonValue }>();
 const figure = $derived(stickFigure(shown?.value));
@@ -18,7 +23,7 @@ $effect(() => {
 			const live = viewClock.mode === "live";
 			const end = viewClock.end() - stream.offsetMs - (live ? delayMs : 0);
 			const sample = entries.findLast((entry) => entry.t <= end) ?? (live ? entries[0] : undefined);
-			if (sample !== shown) shown = sample;
+			shown = still ? still() : sample;
 		},
 		probe: () => ({
 			sensorId: stream.sensorId,

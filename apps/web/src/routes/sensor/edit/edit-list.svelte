@@ -4,12 +4,12 @@ import type { SampleEdit } from "@sensocto/protocol/schemas";
 import { Attempt } from "../../../api/attempt.svelte.ts";
 import { sensorApi } from "../../../api/sensor-api.ts";
 import { distinctLabels } from "../../../charts/readout/primary-attribute.ts";
+import { sampleEdits, samplesEdited } from "../../../features/viewer/sample-edits.svelte.ts";
 import { dateTimeText } from "../../../text/date-text.ts";
 import { roundedText } from "../../../text/number-text.ts";
 import Problem from "../../../ui/problem.svelte";
 import { editText, rangeText, undoText } from "./edit-text.ts";
 import KeepLateLines from "./keep-late-lines.svelte";
-import { sampleEdits, samplesEdited } from "./sample-edits.svelte.ts";
 
 /** The edits of a sensor's stored samples, newest first, each with its undo. */
 const { sensor }: { sensor: SensorSummary } = $props();

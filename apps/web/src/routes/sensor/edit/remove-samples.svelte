@@ -3,11 +3,11 @@ import type { SensorSummary } from "@sensocto/protocol";
 import { Attempt } from "../../../api/attempt.svelte.ts";
 import { sensorApi } from "../../../api/sensor-api.ts";
 import { distinctLabels } from "../../../charts/readout/primary-attribute.ts";
+import { samplesEdited } from "../../../features/viewer/sample-edits.svelte.ts";
 import { word } from "../../../text/word.ts";
 import Problem from "../../../ui/problem.svelte";
 import RangeFields from "./range-fields.svelte";
 import { REMOVAL_RANGES, type RemovalChoice, rangeOf } from "./removal-range.ts";
-import { samplesEdited } from "./sample-edits.svelte.ts";
 
 const { sensor }: { sensor: SensorSummary } = $props();
 

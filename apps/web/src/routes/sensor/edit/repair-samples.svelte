@@ -3,10 +3,10 @@ import { DAY_MS, HOUR_MS, MINUTE_MS, type SensorSummary } from "@sensocto/protoc
 import { Attempt } from "../../../api/attempt.svelte.ts";
 import { type SampleRange, sensorApi } from "../../../api/sensor-api.ts";
 import { distinctLabels } from "../../../charts/readout/primary-attribute.ts";
+import { samplesEdited } from "../../../features/viewer/sample-edits.svelte.ts";
 import Problem from "../../../ui/problem.svelte";
 import RangeFields from "./range-fields.svelte";
 import { type RemovalChoice, rangeOf } from "./removal-range.ts";
-import { samplesEdited } from "./sample-edits.svelte.ts";
 
 const { sensor }: { sensor: SensorSummary } = $props();
 

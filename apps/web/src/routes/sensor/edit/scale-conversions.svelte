@@ -8,11 +8,11 @@ import { distinctLabels } from "../../../charts/readout/primary-attribute.ts";
 import { conditionsText } from "../../../features/alerts/thresholds/alarm-text.ts";
 import LimitConversion from "../../../features/alerts/thresholds/limit-conversion.svelte";
 import { ThresholdList } from "../../../features/alerts/thresholds/threshold-list.svelte.ts";
+import { samplesEdited } from "../../../features/viewer/sample-edits.svelte.ts";
 import { directory } from "../../../stores/directory.svelte.ts";
 import { dateTimeText } from "../../../text/date-text.ts";
 import Problem from "../../../ui/problem.svelte";
 import { scaleText } from "./edit-text.ts";
-import { samplesEdited } from "./sample-edits.svelte.ts";
 
 interface Props {
 	title: string;

@@ -1,0 +1,194 @@
+<script lang="ts">
+import Ellipsis from "@lucide/svelte/icons/ellipsis";
+import { type Snippet, untrack } from "svelte";
+import { SvelteSet } from "svelte/reactivity";
+import { payloadNumber } from "../../../charts/readout/tile-facts.ts";
+import { trendStats } from "../../../charts/trend/trend-stats.ts";
+import { onVisibilityChange } from "../../../stores/attention/visibility.ts";
+import { router } from "../../../stores/navigation/router.svelte.ts";
+import DialogButton from "../../../ui/dialog-button.svelte";
+import EventRow from "../events/event-row.svelte";
+import { eventAt } from "../events/event-search.ts";
+import LaneMenu from "../menu/lane-menu.svelte";
+import type { Lane } from "../view/view.ts";
+import type { ViewerSignal } from "../view/viewer-signals.ts";
+import type { ViewerState } from "../viewer-state.svelte.ts";
+import { groupKey, lanePlots, type SignalGroup } from "./lane-plots.ts";
+import LaneRow from "./lane-row.svelte";
+import LineRow from "./line-row.svelte";
+import LoadedSignal from "./loaded-signal.svelte";
+import SignalStatus from "./signal-status.svelte";
+import StructureView from "./structure-view.svelte";
+
+interface Props {
+	viewer: ViewerState;
+	lane: Lane;
+	/** The lane's signals. There is at least one. */
+	signals: readonly ViewerSignal[];
+	/** Height of a plot that is not enlarged. */
+	height: number;
+	/** Whether the lane stays loaded outside the screen, because its events are listed. */
+	isKept: boolean;
+	settings: Snippet<[signal: ViewerSignal, close: () => void]> | undefined;
+}
+
+const { viewer, lane, signals, height, isKept, settings }: Props = $props();
+
+let isVisible = $state(false);
+let isMenuOpen = $state(false);
+const isDrawn = $derived(isVisible || viewer.drawsAll);
+
+const first = $derived(signals[0]!);
+const reader = $derived(viewer.readers.get(first.key));
+const isMeasured = $derived(signals.some(({ key }) => key === viewer.measured?.key));
+const isLoaded = $derived([isDrawn, isKept, isMeasured, isMenuOpen].includes(true));
+
+// The kind outlasts the reader, so that the lane keeps its height outside the screen.
+let kind = $state<"states" | "events" | "structure">();
+$effect(() => {
+	if (reader?.labels) kind = reader.labels.kind;
+});
+
+/** The groups that have had a number. Unused components of a vector get no plot. */
+const used = new SvelteSet<string>();
+const parts = $derived(signals.flatMap((signal) => signal.groups.map((group) => ({ signal, group }))));
+const isPlotted = (part: SignalGroup): boolean => part.signal.groups.length === 1 || used.has(groupKey(part));
+$effect(() => {
+	for (const part of parts) if (!isPlotted(part) && hasNumber(part)) used.add(groupKey(part));
+});
+
+function hasNumber({ group, signal }: SignalGroup): boolean {
+	const source = viewer.readers.get(signal.key);
+	source?.version;
+	const segments = untrack(() => source?.segments() ?? []);
+	return group.components.some(({ index }) => {
+		const latest = payloadNumber(signal.type, signal.attribute.last_value?.payload, index);
+		return Number.isFinite(latest) || trendStats(segments, index, 0, Number.POSITIVE_INFINITY).n > 0;
+	});
+}
+
+const hasFigure = $derived(first.type.tile === "map" || ["skeleton", "eye_gaze"].includes(first.type.type));
+const plots = $derived(lanePlots(parts.some(isPlotted) ? parts.filter(isPlotted) : parts.slice(0, 1)));
+const structureHeight = $derived((hasFigure ? 260 : 130) * (lane.isTall ? 2 : 1));
+
+const latest = $derived.by(() => {
+	if (!reader?.labels) return undefined;
+	if (viewer.axis.live) return reader.events.at(-1)?.text ?? reader.facts?.value.text;
+	return eventAt(reader.events, reader.timeMs - reader.shiftMs, 0)?.text;
+});
+
+/** Whether the URL targets this lane. */
+const isTargeted = $derived(signals.some(({ attributeId }) => attributeId === router.query.get("signal")));
+
+function touch(): void {
+	if (!isMeasured && first.groups.length > 0) viewer.touchedKey = first.key;
+}
+
+function reveal(element: HTMLElement): void {
+	element.scrollIntoView({ block: "center" });
+	untrack(touch);
+}
+</script>
+
+{#if isLoaded}
+	{#each signals as signal (`${signal.key}/${signal.type.type}`)}
+		<LoadedSignal {viewer} {signal} {isVisible} />
+	{/each}
+{/if}
+
+<article
+	class="relative border-b border-line"
+	class:meant={isTargeted}
+	class:bg-plot={isMeasured && !viewer.isWall}
+	aria-label={first.name}
+	aria-busy={isDrawn && signals.some(({ key }) => viewer.readers.get(key)?.isBusy !== false)}
+	data-testid="attribute-{first.attributeId}"
+	onpointerdown={touch}
+	onfocusin={touch}
+	{@attach (element) => onVisibilityChange(element, (visible) => (isVisible = visible))}
+	{@attach isTargeted && reveal}
+>
+	{#if !viewer.isWall}
+		<DialogButton
+			label="Actions for {first.name}"
+			icon={Ellipsis}
+			testid="lane-menu"
+			buttonClass="lane-menu"
+			bind:isOpen={isMenuOpen}
+		>
+			{#snippet children(
+				close,
+			)}
+				<LaneMenu {viewer} {lane} {signals} {plots} {settings} {close} />
+			{/snippet}
+		</DialogButton>
+	{/if}
+	{#if signals.length === 1 && (hasFigure || kind === "structure")}
+		<LaneRow height={structureHeight} legend={[]}>
+			{#snippet header()}
+				<h2>{first.name}</h2>
+				{#if plots.length === 0}
+					<SignalStatus {viewer} signal={first} />
+				{/if}
+			{/snippet}
+			<div class="time-area flex flex-col pt-1 phone:left-0">
+				{#if reader && isVisible}
+					<StructureView {viewer} signal={first} {reader} height={structureHeight - 8} />
+				{/if}
+			</div>
+		</LaneRow>
+	{:else if plots.length === 0}
+		<EventRow
+			{viewer}
+			name={first.name}
+			token={first.token}
+			events={reader?.events ?? []}
+			{latest}
+			isTall={lane.isTall}
+		>
+			<SignalStatus {viewer} signal={first} />
+		</EventRow>
+	{/if}
+	{#each plots as plot, index (plot.key)}
+		<LineRow
+			{viewer}
+			{plot}
+			{isDrawn}
+			lane={index === 0 ? lane : undefined}
+			height={lane.isTall ? height + 200 : height}
+		/>
+	{/each}
+</article>
+
+<style>
+.meant {
+	outline: 1px solid var(--accent);
+}
+
+article > :global(.lane-menu) {
+	position: absolute;
+	top: 2px;
+	left: calc(var(--head-width) - 26px);
+	z-index: 1;
+	display: flex;
+	align-items: center;
+	justify-content: center;
+	width: 26px;
+	height: 26px;
+	border-radius: 6px;
+	color: var(--text-2);
+	scroll-margin-block: 130px 160px;
+}
+
+article > :global(.lane-menu:hover) {
+	color: var(--text-0);
+}
+
+@media (max-width: 760px) {
+	article > :global(.lane-menu) {
+		inset: -9px -8px auto auto;
+		width: var(--touch);
+		height: var(--touch);
+	}
+}
+</style>

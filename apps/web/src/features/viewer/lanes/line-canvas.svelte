@@ -1,0 +1,114 @@
+<script lang="ts">
+import "uplot/dist/uPlot.min.css";
+import { untrack } from "svelte";
+import { settledRange, type ValueRange, withLimits } from "../../../charts/trend/data/settled-range.ts";
+import { type PanelData, panelData } from "../../../charts/trend/panel-data.ts";
+import { VALUE_AXIS_PX } from "../../../charts/trend/plot-canvas.ts";
+import { type TrendLine, TrendPlot } from "../../../charts/trend/trend-plot.ts";
+import { trendProbe } from "../../../charts/trend/trend-probe.ts";
+import { decimalsInView, extentInView } from "../../../charts/trend/value-scale.ts";
+import type { ViewerState } from "../viewer-state.svelte.ts";
+import { groupKey, type LaneLine, type LanePlot, readingDecimals, usualDecimals } from "./lane-plots.ts";
+
+interface Props {
+	viewer: ViewerState;
+	plot: LanePlot;
+	label: string;
+	/** Fixed limits of the left axis, in its unit. A null limit follows the data. */
+	low: number | null;
+	high: number | null;
+}
+
+const { viewer, plot, label, low, high }: Props = $props();
+
+const NO_SAMPLES = { segments: () => [] };
+
+let host: HTMLElement;
+let width = $state(0);
+let height = $state(0);
+let canvas = $state.raw<TrendPlot>();
+let isEmpty = $state(false);
+const ranges: (ValueRange | undefined)[] = [];
+
+const readers = $derived(plot.lines.map(({ signal }) => viewer.readers.get(signal.key)));
+const isBusy = $derived(readers.some((reader) => reader?.isBusy !== false));
+
+function styleOf({ axis, dash, token }: LaneLine, index: number): TrendLine {
+	return {
+		axis,
+		dash,
+		stroke: viewer.palette(token),
+		isStepped: readers[index]?.samples?.isStepped === true,
+	};
+}
+
+// The lines are replaced with each update of a sensor. As strings, they change only if the drawing does.
+const styles = $derived(JSON.stringify(plot.lines.map(styleOf)));
+const contents = $derived(
+	JSON.stringify([plot.units, low, high, readers.map((reader) => [reader?.version, reader?.shiftMs])]),
+);
+
+$effect(() => {
+	if (width <= VALUE_AXIS_PX) return;
+	const created = new TrendPlot(host, width, height, JSON.parse(styles));
+	canvas = created;
+	return () => {
+		created.destroy();
+		canvas = undefined;
+	};
+});
+
+$effect(() => {
+	contents;
+	viewer.backdrop;
+	if (canvas) untrack(draw);
+});
+
+/** Returns the range of a value axis, and sets the decimals of its lines. */
+function scale(data: PanelData, axis: number): ValueRange | undefined {
+	const lines = plot.lines.filter((line) => line.axis === axis);
+	const rows = data.ys.filter((_, index) => plot.lines[index]?.axis === axis);
+	const extent = extentInView(data.x, rows, viewer.axis.window);
+	if (extent === undefined) return undefined;
+	const limited = (range: ValueRange): ValueRange => (axis === 0 ? withLimits(range, low, high) : range);
+	const [min, max] = extent;
+	const [from, to] = limited(extent);
+	const decimals = decimalsInView(rows, extent, to - from);
+	for (const line of lines) viewer.decimals.set(groupKey(line), readingDecimals(line, decimals));
+	const finest = Math.max(...lines.map((line) => usualDecimals(line) ?? decimals));
+	const minSpan = Math.max(4 * 10 ** -finest, Math.abs(max) * 1e-12);
+	// A still view must look the same to everyone who opens its URL.
+	const range = settledRange(viewer.axis.isMoving ? ranges[axis] : undefined, min, max, minSpan);
+	ranges[axis] = range;
+	return limited(range);
+}
+
+function draw(): void {
+	const { backdrop } = viewer;
+	const lines = plot.lines.map(({ component, group }, index) => ({
+		component,
+		shown: group.shown,
+		source: readers[index] ?? NO_SAMPLES,
+	}));
+	const data = panelData(lines, {
+		...backdrop.window,
+		pixelMs: viewer.axis.windowMs / (width - VALUE_AXIS_PX),
+	});
+	const axes = plot.units.map((unit, axis) => ({ unit, range: scale(data, axis) }));
+	canvas?.show({ axes, backdrop, data });
+	isEmpty = data.gaps.length === 0 && axes.every(({ range }) => range === undefined);
+	trendProbe(label, { ...backdrop.window, data });
+}
+</script>
+
+<div
+	class="absolute inset-0 overflow-hidden"
+	bind:this={host}
+	bind:clientWidth={width}
+	bind:clientHeight={height}
+></div>
+{#if isEmpty}
+	<p class="time-area grid place-items-center text-caption pointer-events-none">
+		{isBusy ? "Loading history …" : "no value in this window"}
+	</p>
+{/if}

@@ -1,0 +1,156 @@
+<script lang="ts">
+import { stepSample } from "../../../charts/trend/nearest-sample.ts";
+import { decimalsInView, readingText } from "../../../charts/trend/value-scale.ts";
+import { toShown } from "../../../text/shown-unit.ts";
+import type { Lane } from "../view/view.ts";
+import type { ViewerState } from "../viewer-state.svelte.ts";
+import { groupKey, type LaneLine, type LanePlot, readingDecimals } from "./lane-plots.ts";
+import LaneRow from "./lane-row.svelte";
+import LineCanvas from "./line-canvas.svelte";
+import PlotSurface from "./plot-surface.svelte";
+import SignalStatus from "./signal-status.svelte";
+
+interface Props {
+	viewer: ViewerState;
+	plot: LanePlot;
+	/** The lane, if its limits apply to this plot. */
+	lane: Lane | undefined;
+	height: number;
+	isDrawn: boolean;
+}
+
+const { viewer, plot, lane, height, isDrawn }: Props = $props();
+
+const { group, signal } = $derived(plot.lines[0]!);
+const label = $derived.by(() => {
+	if (plot.title === "") return plot.lines.map(({ name }) => name).join(", ");
+	const own = group.title ? `${signal.label}, ${group.title}` : signal.label;
+	return `${own} of ${signal.sensor.sensor_name}`;
+});
+
+/** Returns the lane's limit, or else the owner's, which would cut off the other signals of an overlay. */
+function limit(ofLane: number | null | undefined, ofSignal: number | null | undefined): number | null {
+	const stored = ofLane ?? (plot.title === "" ? null : ofSignal);
+	return typeof stored === "number" ? toShown(group.shown, stored) : null;
+}
+
+function valueText(line: LaneLine): string {
+	const reading = viewer.readers.get(line.signal.key)?.reading;
+	const value = toShown(line.group.shown, reading?.values[line.component] ?? Number.NaN);
+	if (!reading || Number.isNaN(value)) return "—";
+	// The last value of a slow signal can be older than the window.
+	const decimals =
+		viewer.decimals.get(groupKey(line)) ??
+		readingDecimals(line, decimalsInView([[value]], [value, value], 0));
+	return (reading.isExact ? "" : "≈") + readingText(value, decimals);
+}
+
+const values = $derived(plot.lines.map(valueText));
+const reading = $derived.by(() => {
+	if (values.every((text) => text === "—")) return "no sample";
+	return plot.lines
+		.map(({ axis, name }, index) => `${name} ${values[index]} ${plot.units[axis]}`.trim())
+		.join(", ");
+});
+const legend = $derived(
+	plot.lines.map(({ axis, dash, name, token }) => {
+		const unit = plot.units[axis] ? `(${plot.units[axis]})` : "";
+		return { dash, token, name: [plot.title, name, unit].filter(Boolean).join(" ") };
+	}),
+);
+
+function step(timeMs: number, direction: 1 | -1): number | undefined {
+	const segments = plot.lines.flatMap((line) => viewer.readers.get(line.signal.key)?.segments() ?? []);
+	return stepSample(segments, timeMs, direction);
+}
+</script>
+
+<LaneRow {height} {legend}>
+	{#snippet header()}
+		{#if plot.title}
+			<h2 title={plot.title}>{plot.title}</h2>
+		{/if}
+		{#if plot.title && plot.lines.length === 1}
+			<p class="truncate" data-testid="panel-value">
+				<b>{values[0]}</b> <small class="text-caption">{plot.units[0]}</small>
+			</p>
+		{:else}
+			<ul class="grid gap-x-3 min-w-0 phone:flex phone:flex-wrap" class:overlay={plot.title === ""}>
+				{#each plot.lines as line, index (index)}
+					<li data-testid="compared">
+						<svg viewBox="0 0 20 4" aria-hidden="true">
+							<line
+								x1="0"
+								y1="2"
+								x2="20"
+								y2="2"
+								stroke="var({line.token})"
+								stroke-dasharray={line.dash.join(" ")}
+							/>
+						</svg>
+						<span class="text-soft wrap-anywhere">{line.name}</span>
+						<span class="value" data-testid="panel-value"
+							><b>{values[index]}</b> <small class="text-caption">{plot.units[line.axis]}</small></span
+						>
+						{#if plot.title === "" && line.signal !== plot.lines[index + 1]?.signal}
+							<SignalStatus {viewer} signal={line.signal} />
+						{/if}
+					</li>
+				{/each}
+			</ul>
+		{/if}
+		{#if plot.title && lane}
+			<SignalStatus {viewer} {signal} />
+		{/if}
+	{/snippet}
+	<PlotSurface {viewer} {label} {reading} {step} testid="trend">
+		{#if isDrawn}
+			<LineCanvas
+				{viewer}
+				{plot}
+				{label}
+				low={limit(lane?.low, signal.attribute.min)}
+				high={limit(lane?.high, signal.attribute.max)}
+			/>
+		{/if}
+	</PlotSurface>
+</LaneRow>
+
+<style>
+li {
+	min-width: 0;
+	overflow: hidden;
+	white-space: nowrap;
+	font-size: var(--name-size);
+}
+
+.overlay li {
+	white-space: normal;
+}
+
+svg {
+	display: inline;
+	width: 20px;
+	height: 4px;
+	stroke-width: 2.5;
+}
+
+/* A reading must not move the lanes when its length changes. */
+.value {
+	display: inline-block;
+	min-width: 5.5em;
+	white-space: nowrap;
+}
+
+@media (min-width: 761px) {
+	.overlay {
+		row-gap: 6px;
+		padding-top: 20px;
+	}
+
+	.overlay .value {
+		display: block;
+		padding-left: 24px;
+	}
+}
+</style>

@@ -1,0 +1,140 @@
+import { untrack } from "svelte";
+import { isSlow } from "../../../charts/readout/slow-signal.ts";
+import { payloadNumber, type TileFacts, tileFacts } from "../../../charts/readout/tile-facts.ts";
+import { AttributeTrack } from "../../../charts/trend/data/attribute-track.svelte.ts";
+import { EventTrack } from "../../../charts/trend/data/event-track.svelte.ts";
+import { isRecording } from "../../../charts/trend/data/is-recording.ts";
+import { shifted } from "../../../charts/trend/data/live-segment.ts";
+import type { SignalEvent } from "../../../charts/trend/data/signal-event.ts";
+import type { TrendSegment } from "../../../charts/trend/data/trend-segment.ts";
+import { stepSample } from "../../../charts/trend/nearest-sample.ts";
+import { REACH_PX } from "../../../charts/trend/plot-canvas.ts";
+import type { TrendAxis } from "../../../charts/trend/trend-axis.svelte.ts";
+import { pulse } from "../../../stores/pulse.svelte.ts";
+import { session } from "../../../stores/session.svelte.ts";
+import { delivery } from "../../../stores/streams/delivery.svelte.ts";
+import { SendingWindow } from "../../../tiles/sending-window.ts";
+import { onAxis } from "../events/event-search.ts";
+import type { Timeline } from "../time/timeline.svelte.ts";
+import type { ViewerSignal } from "../view/viewer-signals.ts";
+
+/** The components of a sample, and whether they are those of the nearest raw sample. */
+interface Reading {
+	readonly values: readonly number[];
+	readonly isExact: boolean;
+}
+
+/** Loads one signal for the window, and reads it in the time of the axis. Create it during component initialisation. */
+export class SignalReader {
+	readonly #signal: () => ViewerSignal;
+	readonly #axis: TrendAxis;
+	readonly #timeline: Timeline;
+	readonly #sending = new SendingWindow();
+	readonly track: AttributeTrack | EventTrack;
+
+	/** The sensor's time minus the time on the axis. */
+	readonly shiftMs: number = $derived.by(() => this.#timeline.shiftOf(this.#signal().sensorId));
+
+	/** Changes with the samples. A moving window is redrawn anyway, so live samples need no polling then. */
+	readonly version: number = $derived.by(() => {
+		if (!this.#axis.isMoving) pulse.tick;
+		return this.samples?.version() ?? 0;
+	});
+
+	readonly events: readonly SignalEvent[] = $derived.by(() => {
+		const events = this.labels?.events ?? [];
+		return this.shiftMs === 0 ? events : events.map((event) => onAxis(event, this.shiftMs));
+	});
+
+	/** The present state and value; undefined for a recording. */
+	readonly facts: TileFacts | undefined = $derived.by(() => {
+		const { attribute, sensor, type } = this.#signal();
+		if (isRecording(sensor)) return undefined;
+		pulse.tick;
+		const subject = {
+			sensor,
+			attribute,
+			type,
+			buffer: this.track.buffer,
+			isSlow: isSlow(sensor, attribute),
+			connected: session.state === "open",
+			deliveryMs: delivery.notice.interval_ms,
+			gatheredMs: this.#sending.at(sensor.window_ms, performance.now()),
+		};
+		return tileFacts(subject, session.serverNow(), true);
+	});
+
+	/** The sensor's time at the cursor, or else at the right edge. */
+	readonly timeMs: number = $derived.by(() => {
+		// Numbers that change on every frame cannot be read.
+		if (this.#axis.isMoving) pulse.tick;
+		return (this.#axis.cursorMs ?? this.#axis.span().toMs) + this.shiftMs;
+	});
+
+	/** The sample at `timeMs`. While live, it is the latest one, unless that is too old. */
+	readonly reading: Reading | undefined = $derived.by(() => {
+		this.version;
+		if (this.#axis.cursorMs !== undefined || !this.#axis.live) return this.#sampleAt(this.timeMs);
+		const { attribute, type } = this.#signal();
+		const isCurrent = this.facts?.state === "live" || (this.facts?.value.text ?? "—") !== "—";
+		if (!isCurrent) return undefined;
+		const { buffer } = this.track;
+		const latest = (index: number): number =>
+			buffer.length > 0 ? buffer.latest(index) : payloadNumber(type, attribute.last_value?.payload, index);
+		return { values: type.fields.map((_, index) => latest(index)), isExact: true };
+	});
+
+	constructor(signal: () => ViewerSignal, axis: TrendAxis, timeline: Timeline) {
+		this.#signal = signal;
+		this.#axis = axis;
+		this.#timeline = timeline;
+		const { attribute, groups, sensor, sensorId } = signal();
+		this.track =
+			groups.length > 0
+				? new AttributeTrack(sensor, attribute, axis.windowMs)
+				: new EventTrack(sensor, attribute);
+		$effect(() => () => this.track.close());
+		$effect(() => {
+			const now = signal();
+			untrack(() => this.track.update(now.sensor, now.attribute));
+		});
+		$effect(() => {
+			pulse.tick;
+			const { fromMs, toMs } = timeline.rangeOf(sensorId, axis.window);
+			const { aheadMs, live, widthPx } = axis;
+			const stored = isRecording(sensor) ? timeline.extentOf(sensorId) : timeline.whole;
+			untrack(() => {
+				this.samples?.ensure(fromMs, toMs + aheadMs, widthPx);
+				this.labels?.ensure({ fromMs, toMs: toMs + aheadMs }, live ? undefined : stored);
+			});
+		});
+	}
+
+	/** The track of a signal that has lines. */
+	get samples(): AttributeTrack | undefined {
+		return this.track instanceof AttributeTrack ? this.track : undefined;
+	}
+
+	/** The track of a signal of states, events or structures. */
+	get labels(): EventTrack | undefined {
+		return this.track instanceof EventTrack ? this.track : undefined;
+	}
+
+	/** Whether the window is still being loaded or refined. */
+	get isBusy(): boolean {
+		return this.samples ? !this.samples.isSharp : this.track.loading;
+	}
+
+	/** Returns the loaded samples, in the time of the axis. */
+	segments(): TrendSegment[] {
+		return this.samples?.segments().map((segment) => shifted(segment, -this.shiftMs)) ?? [];
+	}
+
+	/** A signal has no value before its first sample, however near that is. */
+	#sampleAt(timeMs: number): Reading | undefined {
+		const sample = this.samples?.sampleAt(timeMs);
+		const reachMs = (REACH_PX * this.#axis.windowMs) / this.#axis.widthPx;
+		if (sample === undefined || sample.timeMs <= timeMs + reachMs) return sample;
+		return stepSample(this.samples?.segments() ?? [], timeMs, -1) === undefined ? undefined : sample;
+	}
+}

@@ -1,0 +1,137 @@
+<script lang="ts">
+import { MAX_SIGNALS } from "../../../charts/compare/compare-query.ts";
+import { asTyped, fromTyped } from "../../../text/shown-unit.ts";
+import Problem from "../../../ui/problem.svelte";
+import { type LanePlot, MAX_UNITS, unitsOf } from "../lanes/lane-plots.ts";
+import { changed, type Lane, moved, overlaid, separated, without } from "../view/view.ts";
+import type { ViewerSignal } from "../view/viewer-signals.ts";
+import type { ViewerState } from "../viewer-state.svelte.ts";
+
+interface Props {
+	viewer: ViewerState;
+	lane: Lane;
+	signal: ViewerSignal;
+	plots: readonly LanePlot[];
+	close: () => void;
+}
+
+const { viewer, lane, signal, plots, close }: Props = $props();
+
+let problem = $state("");
+
+const key = $derived(signal.key);
+const lanes = $derived(viewer.view.lanes);
+const position = $derived(lanes.findIndex(({ signals }) => signals.includes(key)));
+const shown = $derived(plots[0]?.lines[0]?.group.shown);
+
+/** The signals that fit into this lane. */
+const candidates = $derived.by(() => {
+	if (plots.length === 0 || lane.signals.length >= MAX_SIGNALS) return [];
+	const groups = viewer.signalsOf(lane.signals).flatMap((each) => each.groups);
+	const others = viewer.plotted.filter((other) => !lane.signals.includes(other.key));
+	return others.filter((other) => unitsOf([...groups, ...other.groups]).length <= MAX_UNITS);
+});
+
+function apply(change: (all: readonly Lane[]) => readonly Lane[]): void {
+	viewer.view.change(change);
+	close();
+}
+
+/** Returns the fields of a form that is handled here instead of being sent. */
+function fieldsOf(event: SubmitEvent): FormData {
+	event.preventDefault();
+	return new FormData(event.currentTarget as HTMLFormElement);
+}
+
+function overlay(event: SubmitEvent): void {
+	const other = String(fieldsOf(event).get("other"));
+	apply((all) => overlaid(all, other, key));
+}
+
+function setScale(event: SubmitEvent): void {
+	const fields = fieldsOf(event);
+	const read = (name: string): number | null =>
+		shown && fields.get(name) ? fromTyped(shown, Number(fields.get(name))) : null;
+	const low = read("low");
+	const high = read("high");
+	if (low !== null && high !== null && low >= high) problem = "The maximum must be above the minimum.";
+	else apply((all) => changed(all, key, { low, high }));
+}
+</script>
+
+{#snippet mover(
+	target: string | undefined,
+	text: string,
+)}
+	{#if target !== undefined}
+		<button type="button" class="btn" onclick={() => apply((all) => moved(all, key, target))}>{text}</button>
+	{/if}
+{/snippet}
+
+{#snippet limit(
+	name: "low" | "high",
+	text: string,
+)}
+	{@const stored = lane[name]}
+	<label class="field flex-1">
+		<span class="text-caption">{text} {shown?.unit}</span>
+		<input
+			class="input"
+			type="number"
+			step="any"
+			{name}
+			placeholder="Automatic"
+			defaultValue={shown && stored !== null ? asTyped(shown, stored) : ""}
+		>
+	</label>
+{/snippet}
+
+<div class="grid grid-cols-2 gap-1.5 pt-4 border-t border-line">
+	<button
+		type="button"
+		class="btn"
+		onclick={() => apply((all) => changed(all, key, { isTall: !lane.isTall }))}
+	>
+		{lane.isTall ? "Normal height" : "Enlarge"}
+	</button>
+	{#if viewer.view.ids.length > 1 || viewer.view.ownId === undefined}
+		<button
+			type="button"
+			class="btn"
+			data-testid="lane-hide"
+			onclick={() => apply((all) => without(all, key))}
+		>
+			Hide
+		</button>
+	{/if}
+	{@render mover(lanes[position - 1]?.signals[0], "Move up")}
+	{@render mover(lanes[position + 1]?.signals[0], "Move down")}
+	{@render mover(position > 1 ? lanes[0]?.signals[0] : undefined, "Move to the top")}
+	{#if lane.signals.length > 1}
+		<button type="button" class="btn" onclick={() => apply((all) => separated(all, key))}>
+			Move to its own lane
+		</button>
+	{/if}
+</div>
+{#if candidates.length > 0}
+	<form onsubmit={overlay}>
+		<div class="flex gap-1.5 min-w-0">
+			<select class="select min-w-0" name="other" aria-label="Signal to overlay">
+				{#each candidates as other (other.key)}
+					<option value={other.key}>{other.name}</option>
+				{/each}
+			</select>
+			<button type="submit" class="btn">Overlay</button>
+		</div>
+	</form>
+{/if}
+{#if shown}
+	<form onsubmit={setScale}>
+		<div class="flex items-end gap-1.5">
+			{@render limit("low", "Minimum")}
+			{@render limit("high", "Maximum")}
+			<button type="submit" class="btn">Set scale</button>
+		</div>
+		<Problem message={problem} />
+	</form>
+{/if}

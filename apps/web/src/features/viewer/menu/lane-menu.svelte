@@ -1,0 +1,136 @@
+<script lang="ts">
+import { hasPulseBeats } from "@sensocto/protocol";
+import type { Snippet } from "svelte";
+import { compareHref } from "../../../charts/compare/compare-query.ts";
+import { downloadCsv } from "../../../charts/csv/download-csv.ts";
+import SampleTable from "../../../charts/trend/sample-table.svelte";
+import { sensorHref } from "../../../stores/navigation/route-match.ts";
+import { word } from "../../../text/word.ts";
+import AlarmDialog from "../../alerts/thresholds/alarm-dialog.svelte";
+import HrvDialog from "../../analysis/hrv-dialog.svelte";
+import type { LanePlot } from "../lanes/lane-plots.ts";
+import type { Lane } from "../view/view.ts";
+import type { ViewerSignal } from "../view/viewer-signals.ts";
+import type { ViewerState } from "../viewer-state.svelte.ts";
+import LaneLayout from "./lane-layout.svelte";
+import RawInspector from "./raw-inspector.svelte";
+
+interface Props {
+	viewer: ViewerState;
+	lane: Lane;
+	signals: readonly ViewerSignal[];
+	plots: readonly LanePlot[];
+	/** The form for a signal's name, colour and usual range. */
+	settings: Snippet<[signal: ViewerSignal, close: () => void]> | undefined;
+	close: () => void;
+}
+
+const { viewer, lane, signals, plots, settings, close }: Props = $props();
+
+let page = $state<"menu" | "alarm" | "hrv" | "settings" | "table" | "raw">("menu");
+let chosenKey = $state<string>();
+let isSaving = $state(false);
+let statusText = $state("");
+
+const signal = $derived(signals.find(({ key }) => key === chosenKey) ?? signals[0]!);
+const { attribute, attributeId, label, sensor, sensorId, type } = $derived(signal);
+const reader = $derived(viewer.readers.get(signal.key));
+const shown = () => viewer.timeline.rangeOf(sensorId, viewer.axis.span());
+const rangeQuery = $derived(
+	viewer.axis.isMoving ? "" : `&window=${viewer.axis.windowMs}&at=${Math.round(shown().toMs)}`,
+);
+
+async function save(): Promise<void> {
+	isSaving = true;
+	statusText = "Loading samples …";
+	const { fromMs, toMs } = shown();
+	statusText = await downloadCsv(sensor, attribute, type, fromMs, toMs);
+	isSaving = false;
+}
+</script>
+
+{#snippet opener(
+	target: typeof page,
+	text: string,
+	testid: string,
+)}
+	<button type="button" class="btn" data-testid={testid} onclick={() => (page = target)}>{text}</button>
+{/snippet}
+
+{#if page === "alarm"}
+	<h2>Alarm for {label} of {sensor.sensor_name}</h2>
+	<AlarmDialog {sensorId} {attribute} {close} />
+{:else if page === "hrv"}
+	<HrvDialog
+		{sensor}
+		{attributeId}
+		isPulseWave={hasPulseBeats(attributeId, type.type)}
+		window={shown()}
+		{close}
+	/>
+{:else if page === "settings"}
+	{@render settings?.(signal, close)}
+{:else}
+	<div class="vstack gap-1.5 wrap-anywhere">
+		{#if signals.length > 1}
+			<select class="select" aria-label="Signal" bind:value={() => signal.key, (key) => (chosenKey = key)}>
+				{#each signals as { key, name } (key)}
+					<option value={key}>{name}</option>
+				{/each}
+			</select>
+		{:else}
+			<h2>{signal.name}</h2>
+		{/if}
+		<p class="cluster gap-x-3">
+			<code>{attributeId}</code>
+			{#if attribute.provenance !== "real"}
+				<span class="tag">
+					{attribute.derived_from
+						? `${word(attribute.provenance)} from ${attribute.derived_from}`
+						: word(attribute.provenance)}
+				</span>
+			{/if}
+			<span>{reader?.facts?.note}</span>
+		</p>
+	</div>
+	{#if page === "table" && reader?.samples}
+		<SampleTable track={reader.samples} range={shown} {type} unit={attribute.unit} {label} />
+	{:else if page === "raw" && reader}
+		<RawInspector buffer={reader.track.buffer} {type} {label} />
+	{:else}
+		<div class="grid grid-cols-2 gap-1.5">
+			{@render opener("alarm", "Alarm", "lane-alarm")}
+			{#if ["ecg", "rr", "ppg"].includes(type.type)}
+				{@render opener("hrv", "Analyse HRV", `analyse-${attributeId}`)}
+			{/if}
+			{#if type.shape !== "structured"}
+				<a
+					class="btn"
+					href="{sensorHref(sensorId)}/statistics/{encodeURIComponent(attributeId)}"
+					data-testid="statistics-{attributeId}"
+					>Statistics</a
+				>
+			{/if}
+			{#if reader?.samples}
+				{@render opener("table", "Table", "lane-table")}
+			{/if}
+			{#if reader?.facts}
+				{@render opener("raw", "Raw samples", "lane-raw")}
+			{/if}
+			<button type="button" class="btn" disabled={isSaving} data-testid="csv-{attributeId}" onclick={save}>
+				CSV of this window
+			</button>
+			{#if viewer.view.ownId === sensorId}
+				<a class="btn" href={compareHref([signal]) + rangeQuery}>Compare</a>
+				{@render opener("settings", "Display settings", "attribute-care")}
+			{:else}
+				<a class="btn" href={sensorHref(sensorId)}>Open the sensor</a>
+			{/if}
+		</div>
+		<LaneLayout {viewer} {lane} {signal} {plots} {close} />
+	{/if}
+	<div class="hstack justify-between gap-3">
+		<p role="status">{statusText}</p>
+		<button type="button" class="btn" onclick={close}>Close</button>
+	</div>
+{/if}

@@ -1,0 +1,113 @@
+<script lang="ts">
+import { addClockToHistory } from "../../../stores/clock/clock-url.svelte.ts";
+import { router } from "../../../stores/navigation/router.svelte.ts";
+import { dateText } from "../../../text/date-text.ts";
+import { word } from "../../../text/word.ts";
+import type { ViewerState } from "../viewer-state.svelte.ts";
+import Overview from "./overview.svelte";
+import type { TimeMode } from "./timeline.svelte.ts";
+
+const { viewer }: { viewer: ViewerState } = $props();
+
+const MODE_LABELS: Record<TimeMode, string> = {
+	elapsed: "Since the start",
+	aligned: "Align the starts",
+	clock: "Time of day",
+};
+
+/** A label that is closer to the right edge would be cut off. */
+const EDGE_PX = 28;
+
+const { axis, timeline } = $derived(viewer);
+const xOf = (timeMs: number): number => axis.shareOf(timeMs) * axis.widthPx;
+
+function choose(mode: TimeMode): void {
+	const movesSamples = mode === "aligned" || timeline.mode === "aligned";
+	addClockToHistory();
+	router.setQuery({ time: mode });
+	if (!movesSamples || timeline.whole === undefined) return;
+	axis.clearSelection();
+	axis.moveTo(timeline.whole);
+}
+</script>
+
+<div class="foot viewer-row" class:wall={viewer.isWall}>
+	<p class="self-center pl-2.5 text-caption phone:hidden">
+		{timeline.mode === "clock" ? dateText(axis.window.fromMs) : ""}
+	</p>
+	<div class="relative h-6 overflow-hidden text-caption" data-testid="time-axis">
+		<div class="time-area" bind:clientWidth={axis.widthPx}>
+			{#each viewer.ticks.filter(
+				({ atMs }) => xOf(atMs) < axis.widthPx - EDGE_PX,
+			) as { atMs, text }, index (index)}
+				<span class="tick" style:translate="calc({Math.round(xOf(atMs))}px - 50%)" aria-hidden="true"
+					>{text}</span
+				>
+			{/each}
+			{#if axis.cursorMs !== undefined}
+				<span
+					class="tick cursor"
+					style:translate="clamp(-40px, {xOf(axis.cursorMs)}px - 50%, {axis.widthPx}px - 100%)"
+					data-testid="cursor-time"
+					>{timeline.text(axis.cursorMs)}</span
+				>
+			{/if}
+		</div>
+	</div>
+	{#if timeline.whole && !axis.live && !viewer.isWall}
+		<div class="contents phone:flex">
+			<div class="self-center">
+				{#if timeline.modes.length > 1}
+					<select
+						class="select select-sm select-ghost pl-2.5 text-soft"
+						aria-label="Time axis"
+						bind:value={() => timeline.mode, choose}
+					>
+						{#each timeline.modes as mode (mode)}
+							<option value={mode}>{word(MODE_LABELS[mode])}</option>
+						{/each}
+					</select>
+				{/if}
+			</div>
+			<Overview {viewer} whole={timeline.whole} />
+		</div>
+	{/if}
+</div>
+
+<style>
+.foot {
+	position: sticky;
+	bottom: 0;
+	z-index: 2;
+	padding-bottom: 4px;
+	background: var(--surface-0);
+}
+
+.tick {
+	position: absolute;
+	top: 3px;
+	white-space: nowrap;
+}
+
+.cursor {
+	padding-inline: 8px;
+	border-radius: 5px;
+	background: var(--text-0);
+	color: var(--surface-0);
+	font-weight: 600;
+}
+
+@media (max-width: 760px) {
+	/* Above the bottom bar. */
+	.foot:not(.wall) {
+		bottom: calc(60px + env(safe-area-inset-bottom));
+		box-shadow: 0 4px var(--surface-0);
+	}
+}
+
+@media (max-height: 400px) {
+	.foot {
+		position: static;
+	}
+}
+</style>

@@ -1,0 +1,30 @@
+<script lang="ts">
+import Ellipsis from "@lucide/svelte/icons/ellipsis";
+import { clockHref } from "../../stores/clock/clock-url.svelte.ts";
+import DialogButton from "../../ui/dialog-button.svelte";
+import AddSignals from "./menu/add-signals.svelte";
+import ViewMenu from "./menu/view-menu.svelte";
+import SaveView from "./saved/save-view.svelte";
+import type { ViewerState } from "./viewer-state.svelte.ts";
+
+interface Props {
+	viewer: ViewerState;
+	title: string;
+	/** Whether the dialog that adds signals is open. */
+	isAdding?: boolean;
+}
+
+let { viewer, title, isAdding = $bindable(false) }: Props = $props();
+</script>
+
+<AddSignals view={viewer.view} bind:isOpen={isAdding} />
+{#if viewer.view.lanes.length > 0}
+	<SaveView href={clockHref} suggestedName={title} />
+	<DialogButton label="More actions for this view" icon={Ellipsis} testid="view-menu">
+		{#snippet children(
+			close,
+		)}
+			<ViewMenu {viewer} {title} href={clockHref()} {close} />
+		{/snippet}
+	</DialogButton>
+{/if}

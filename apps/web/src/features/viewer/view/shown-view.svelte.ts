@@ -1,0 +1,99 @@
+import { isDescription, type SensorSummary } from "@sensocto/protocol";
+import { readSignals, type SignalId, signalKey } from "../../../charts/compare/compare-query.ts";
+import { addClockToHistory } from "../../../stores/clock/clock-url.svelte.ts";
+import { directory } from "../../../stores/directory.svelte.ts";
+import { router } from "../../../stores/navigation/router.svelte.ts";
+import { PastSensor } from "../../../stores/past-sensor.svelte.ts";
+import { viewColors } from "../../../tiles/view-colors.ts";
+import { readLanes, writeLanes } from "./lanes-query.ts";
+import { filtered, grouped, type Lane, laneOf } from "./view.ts";
+import { orderedAttributes, type ViewerSignal, viewerSignals } from "./viewer-signals.ts";
+
+/** The view in the URL, with the signals that it names. Must be created during component initialisation. */
+export class ShownView {
+	/** The sensor whose page this is; undefined in Compare. */
+	readonly ownId: string | undefined;
+	readonly #colorOf = viewColors();
+
+	// Directory records and the URL change several times per second. Deriving strings first stops that here.
+	readonly #lanesParam = $derived(router.query.get("lanes"));
+	readonly #signalsParam = $derived(router.query.get("signals"));
+	readonly #isByUnit = $derived(router.query.get("axis") === "one");
+	readonly #named: readonly Lane[] = $derived.by(() => {
+		const lanes = readLanes(this.#lanesParam, this.ownId);
+		if (lanes.length > 0 || this.ownId !== undefined) return lanes;
+		return readSignals(this.#signalsParam).map((id) => laneOf(signalKey(id)));
+	});
+	readonly #sensorIdsText = $derived.by(() => {
+		const ids = [this.ownId ?? [], idsOf(this.#named).map(({ sensorId }) => sensorId)].flat();
+		return JSON.stringify([...new Set(ids)].sort());
+	});
+	readonly sensorIds: readonly string[] = $derived(JSON.parse(this.#sensorIdsText));
+
+	/** The directory lists only recently seen sensors. The server may have older ones stored. */
+	readonly #past = $derived(new Map(this.sensorIds.map((id) => [id, new PastSensor()])));
+
+	readonly sensors: readonly SensorSummary[] = $derived(this.sensorIds.flatMap((id) => this.find(id) ?? []));
+
+	readonly #requested: readonly Lane[] = $derived.by(() => {
+		const own = this.sensors.find(({ sensor_id }) => sensor_id === this.ownId);
+		if (this.#named.length > 0 || own === undefined) return this.#named;
+		const shown = orderedAttributes(own).filter((attribute) => !isDescription(attribute, own.attributes));
+		const keys = shown.map(({ attribute_id }) =>
+			signalKey({ sensorId: own.sensor_id, attributeId: attribute_id }),
+		);
+		return keys.map((key) => laneOf(key));
+	});
+
+	/** All signals of the view, including those that are unavailable. */
+	readonly ids: readonly SignalId[] = $derived(idsOf(this.#requested));
+
+	readonly signals: ReadonlyMap<string, ViewerSignal> = $derived(
+		viewerSignals(this.ids, this.sensors, this.#colorOf),
+	);
+
+	/** The signals that were deleted, or that the user may not see. */
+	readonly missing: readonly SignalId[] = $derived(
+		this.ids.filter((id) => !this.signals.has(signalKey(id)) && this.find(id.sensorId) !== undefined),
+	);
+
+	readonly #arranged: readonly Lane[] = $derived(this.#isByUnit ? this.byUnit() : this.#requested);
+
+	/** The lanes of the available signals. Only lines can share a lane. */
+	readonly lanes: readonly Lane[] = $derived(
+		filtered(this.#arranged, (key) => this.signals.has(key)).flatMap((lane) => {
+			const hasOnlyLines = lane.signals.every((key) => this.signals.get(key)?.groups.length !== 0);
+			return hasOnlyLines ? lane : lane.signals.map((key) => ({ ...lane, signals: [key] }));
+		}),
+	);
+
+	constructor(ownId: string | undefined) {
+		this.ownId = ownId;
+		$effect(() => {
+			for (const [id, past] of this.#past) {
+				const isUnlisted = $derived(directory.known && directory.get(id) === undefined);
+				$effect(() => (isUnlisted ? past.ask(id) : undefined));
+			}
+		});
+	}
+
+	/** Returns a sensor of the view: null if there is none, undefined until the server responds. */
+	find(id: string): SensorSummary | null | undefined {
+		return directory.get(id) ?? this.#past.get(id)?.of(id);
+	}
+
+	/** Returns one lane for each unit of the view. */
+	byUnit(): Lane[] {
+		return grouped(this.ids.map(signalKey), (key) => this.signals.get(key)?.groups[0]?.shown.unit ?? key);
+	}
+
+	/** Changes the lanes in the URL. Back undoes that. */
+	change(apply: (lanes: readonly Lane[]) => readonly Lane[]): void {
+		addClockToHistory();
+		router.setQuery({ lanes: writeLanes(apply(this.#arranged), this.ownId), signals: null, axis: null });
+	}
+}
+
+function idsOf(lanes: readonly Lane[]): SignalId[] {
+	return lanes.flatMap(({ signals }) => signals.flatMap((key) => readSignals(key)));
+}

@@ -1,0 +1,53 @@
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import { signalKey } from "../../../charts/compare/compare-query.ts";
+import { readLanes, writeLanes } from "./lanes-query.ts";
+import {
+	changed,
+	grouped,
+	MAX_VIEW_SIGNALS,
+	moved,
+	overlaid,
+	separated,
+	without,
+	withSignals,
+} from "./view.ts";
+
+it.each([
+	["adds only new signals", (lanes) => withSignals(lanes, ["s/b", "t/a"]), "a|b;min=0,c,d,t/a"],
+	["drops the limits with the signal whose unit they have", (lanes) => without(lanes, "s/a"), "b,c,d"],
+	["drops an empty lane", (lanes) => without(lanes, "s/c"), "a|b;min=0,d"],
+	["moves a lane down", (lanes) => moved(lanes, "s/b", "s/c"), "c,a|b;min=0,d"],
+	["moves a lane to the top", (lanes) => moved(lanes, "s/d", "s/a"), "d,a|b;min=0,c"],
+	["overlays a signal", (lanes) => overlaid(lanes, "s/b", "s/d"), "a;min=0,c,d|b"],
+	["separates a signal", (lanes) => separated(lanes, "s/b"), "a;min=0,b,c,d"],
+	["enlarges a lane", (lanes) => changed(lanes, "s/c", { isTall: true }), "a|b;min=0,c;tall,d"],
+])("%s", (_, change, expected) => {
+	expect(writeLanes(change(readLanes("a|b;min=0,c,d", "s")), "s")).toBe(expected);
+});
+
+it("reads the lanes that it writes, whatever characters the IDs have", () => {
+	const id = fc.string({ unit: fc.constantFrom(..."a/|,;%=+ é"), minLength: 1, maxLength: 3 });
+	const keys = fc.uniqueArray(fc.record({ sensorId: id, attributeId: id }).map(signalKey));
+	const limit = fc.option(fc.double({ noNaN: true, noDefaultInfinity: true }).map((value) => value + 0));
+	fc.assert(
+		fc.property(
+			keys,
+			id,
+			fc.record({ isTall: fc.boolean(), low: limit, high: limit }),
+			(all, own, options) => {
+				const lanes = grouped(all, (key) => String(key.length % 3)).map((lane) => ({ ...lane, ...options }));
+				expect(readLanes(writeLanes(lanes, own), own)).toEqual(lanes);
+			},
+		),
+	);
+});
+
+it("opens what it can of a damaged URL", () => {
+	expect(writeLanes(readLanes("s/a;min=x;max=Infinity;big,,%E0/b|s/c|s/a,x/y/z,bare,s/d;ta"))).toBe(
+		"s/a,s/c,s/d",
+	);
+	expect(readLanes(Array.from({ length: 999 }, (_, index) => index).join(), "s")).toHaveLength(
+		MAX_VIEW_SIGNALS,
+	);
+});

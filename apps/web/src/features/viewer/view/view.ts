@@ -1,0 +1,67 @@
+/** One lane of a view. */
+export interface Lane {
+	/** The keys of its signals; see `signalKey`. Several signals are overlaid. */
+	readonly signals: readonly string[];
+	readonly isTall: boolean;
+	/** Limits of the left value axis, in the stored unit of the first signal. A null limit is the signal's own. */
+	readonly low: number | null;
+	readonly high: number | null;
+}
+
+/** Maximum number of signals in a view. A sensor cannot have more. */
+export const MAX_VIEW_SIGNALS = 256;
+
+/** Returns a lane with the default height and scale. */
+export const laneOf = (...signals: string[]): Lane => ({ signals, isTall: false, low: null, high: null });
+
+/** Appends a lane for each signal that is not in the view yet. */
+export function withSignals(lanes: readonly Lane[], keys: readonly string[]): Lane[] {
+	const shown = new Set(lanes.flatMap(({ signals }) => signals));
+	return [...lanes, ...keys.filter((key) => !shown.has(key)).map((key) => laneOf(key))];
+}
+
+/** Keeps the signals that pass a test. A lane without its first signal loses the limits, which were in that one's unit. */
+export function filtered(lanes: readonly Lane[], isKept: (key: string) => boolean): Lane[] {
+	return lanes.flatMap((lane) => {
+		const signals = lane.signals.filter(isKept);
+		if (signals.length === 0) return [];
+		return signals[0] === lane.signals[0]
+			? { ...lane, signals }
+			: { ...lane, signals, low: null, high: null };
+	});
+}
+
+/** Removes a signal. */
+export const without = (lanes: readonly Lane[], key: string): Lane[] =>
+	filtered(lanes, (each) => each !== key);
+
+const indexOf = (lanes: readonly Lane[], key: string): number =>
+	lanes.findIndex(({ signals }) => signals.includes(key));
+
+/** Changes the lane of a signal. */
+export function changed(lanes: readonly Lane[], key: string, change: Partial<Lane>): Lane[] {
+	return lanes.map((lane) => (lane.signals.includes(key) ? { ...lane, ...change } : lane));
+}
+
+/** Moves the lane of a signal to the position of the lane of `target`. */
+export function moved(lanes: readonly Lane[], key: string, target: string): Lane[] {
+	const from = indexOf(lanes, key);
+	return lanes.toSpliced(from, 1).toSpliced(indexOf(lanes, target), 0, ...lanes.slice(from, from + 1));
+}
+
+/** Moves a signal into the lane of another signal, `target`. */
+export function overlaid(lanes: readonly Lane[], key: string, target: string): Lane[] {
+	return without(lanes, key).map((lane) =>
+		lane.signals.includes(target) ? { ...lane, signals: [...lane.signals, key] } : lane,
+	);
+}
+
+/** Moves an overlaid signal into a new lane below. */
+export function separated(lanes: readonly Lane[], key: string): Lane[] {
+	return without(lanes, key).toSpliced(indexOf(lanes, key) + 1, 0, laneOf(key));
+}
+
+/** Returns one lane for each group of signals, such as for each unit. */
+export function grouped(keys: readonly string[], groupOf: (key: string) => string): Lane[] {
+	return [...Map.groupBy(keys, groupOf).values()].map((signals) => laneOf(...signals));
+}

@@ -1,0 +1,94 @@
+import type { AttributeSummary, AttributeType, SensorSummary } from "@sensocto/protocol";
+import { type SignalId, signalKey } from "../../../charts/compare/compare-query.ts";
+import { attributeLabel, catalogued, primaryAttribute } from "../../../charts/readout/primary-attribute.ts";
+import { componentToken, seriesStyle } from "../../../charts/series-color.ts";
+import { hasLabels } from "../../../charts/trend/data/signal-event.ts";
+import { distinctTokens } from "../../../charts/trend/line-style.ts";
+import { type PanelGroup, panelGroups } from "../../../charts/trend/panel-groups.ts";
+import { distinctNames } from "../../../stores/shown-names.ts";
+import { readableName, sentenceCase } from "../../../text/readable-name.ts";
+
+/** A signal of a view that exists, and that the user may see. */
+export interface ViewerSignal extends SignalId {
+	readonly key: string;
+	readonly sensor: SensorSummary;
+	readonly attribute: AttributeSummary;
+	readonly type: AttributeType;
+	/** Its name within a sentence. No other signal of the sensor has it. */
+	readonly label: string;
+	/** Its name in the view, with the sensor's if the view has several. */
+	readonly name: string;
+	readonly token: string;
+	/** Its plots. A signal of states, events or structures has none. */
+	readonly groups: readonly PanelGroup[];
+}
+
+/** Returns a distinct label for each attribute ID. Signals of one type are named after their IDs. */
+export function signalLabels(attributes: readonly AttributeSummary[]): Map<string, string> {
+	const byLabel = Map.groupBy(attributes, attributeLabel);
+	const labelOf = (attribute: AttributeSummary): string => {
+		const label = attributeLabel(attribute);
+		if (byLabel.get(label)?.length === 1) return label;
+		if (attribute.derived_from) return `${label} ${attribute.derived_from}`;
+		const words = readableName(attribute.attribute_id);
+		const namesType = !attribute.display_name && words.toLowerCase().includes(catalogued(attribute).type);
+		return namesType ? words : `${label} ${attribute.attribute_id}`;
+	};
+	return distinctNames(attributes.map((attribute) => [attribute.attribute_id, labelOf(attribute)]));
+}
+
+/** Returns a sensor's signals in their default order: a file's annotations, the principal signal, and the others. */
+export function orderedAttributes(sensor: SensorSummary): AttributeSummary[] {
+	const principal = primaryAttribute(sensor);
+	const rank = (attribute: AttributeSummary): number => {
+		if (hasLabels(attribute) && /annotation|marker|event/i.test(attribute.attribute_id)) return 0;
+		return attribute === principal ? 1 : 2;
+	};
+	return sensor.attributes.toSorted((a, b) => rank(a) - rank(b));
+}
+
+/** Returns the signals that exist in `sensors`, by key, with distinct names and colours. */
+export function viewerSignals(
+	ids: readonly SignalId[],
+	sensors: readonly SensorSummary[],
+	colorOf: (sensorId: string) => string,
+): Map<string, ViewerSignal> {
+	const wanted = new Set(ids.map(signalKey));
+	const sensorNames = distinctNames(sensors.map(({ sensor_id, sensor_name }) => [sensor_id, sensor_name]));
+	const signals = sensors.flatMap((sensor) => {
+		const sensorId = sensor.sensor_id;
+		const labels = signalLabels(sensor.attributes);
+		const keyOf = ({ attribute_id }: AttributeSummary): string =>
+			signalKey({ sensorId, attributeId: attribute_id });
+		const shown = orderedAttributes(sensor).filter((attribute) => wanted.has(keyOf(attribute)));
+		return shown.map((attribute, index): ViewerSignal => {
+			const attributeId = attribute.attribute_id;
+			const type = catalogued(attribute);
+			const label = labels.get(attributeId) ?? attributeId;
+			const name = sensors.length > 1 ? `${sensorNames.get(sensorId)}: ${label}` : sentenceCase(label);
+			const groups = hasLabels(attribute) ? [] : panelGroups(type, attribute.unit);
+			const sensorToken = sensor.color ? seriesStyle(sensorId, sensor.color).token : colorOf(sensorId);
+			const token = attribute.color
+				? seriesStyle(sensorId, attribute.color).token
+				: componentToken(sensorToken, index);
+			return {
+				key: keyOf(attribute),
+				sensorId,
+				attributeId,
+				sensor,
+				attribute,
+				type,
+				label,
+				name,
+				groups,
+				token,
+			};
+		});
+	});
+	// A colour that the owner has chosen takes precedence.
+	const ranked = signals.toSorted((a, b) => Number(!a.attribute.color) - Number(!b.attribute.color));
+	const tokens = distinctTokens(ranked.map(({ token }) => token));
+	return new Map(
+		ranked.map((signal, index) => [signal.key, { ...signal, token: tokens[index] ?? signal.token }]),
+	);
+}

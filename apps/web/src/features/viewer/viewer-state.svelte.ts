@@ -1,0 +1,96 @@
+import { SvelteMap } from "svelte/reactivity";
+import type { SignalEvent } from "../../charts/trend/data/signal-event.ts";
+import type { Backdrop, Palette } from "../../charts/trend/plot-canvas.ts";
+import { type TimeTick, timeTicks } from "../../charts/trend/time-ticks.ts";
+import { TrendAxis } from "../../charts/trend/trend-axis.svelte.ts";
+import { defaultWindow } from "../../charts/trend/trend-window.ts";
+import { color, theme } from "../../stores/account/theme.svelte.ts";
+import { router } from "../../stores/navigation/router.svelte.ts";
+import { onAxis, sparseMarks } from "./events/event-search.ts";
+import type { SignalReader } from "./lanes/signal-reader.svelte.ts";
+import { SensorNotes } from "./notes/sensor-notes.svelte.ts";
+import { Timeline } from "./time/timeline.svelte.ts";
+import { ShownView } from "./view/shown-view.svelte.ts";
+import type { ViewerSignal } from "./view/viewer-signals.ts";
+
+/** The state that the parts of the viewer share. Must be created during component initialisation. */
+export class ViewerState {
+	readonly view: ShownView;
+	readonly timeline: Timeline;
+	readonly axis: TrendAxis;
+	readonly notes: SensorNotes;
+
+	/** The readers of the signals that are loaded, by key. */
+	readonly readers = new SvelteMap<string, SignalReader>();
+	/** The decimals that each plotted group of components is read with; see `groupKey`. */
+	readonly decimals = new SvelteMap<string, number>();
+	/** The signal that the user has touched last. */
+	touchedKey = $state<string>();
+	/** Whether lanes outside the screen are drawn too, for a picture. */
+	drawsAll = $state(false);
+
+	readonly isWall: boolean = $derived(router.query.get("wall") === "1");
+
+	/** The signals that have lines, from top to bottom. */
+	readonly plotted: readonly ViewerSignal[] = $derived.by(() =>
+		this.view.lanes
+			.flatMap(({ signals }) => this.signalsOf(signals))
+			.filter(({ groups }) => groups.length > 0),
+	);
+
+	/** The signal whose figures are shown. */
+	readonly measured: ViewerSignal | undefined = $derived(
+		this.plotted.find(({ key }) => key === this.touchedKey) ?? this.plotted[0],
+	);
+
+	/** The window length that suits the signals. */
+	readonly suitedMs: number = $derived.by(() => {
+		const intervals = [...this.view.signals.values()].map(({ attribute }) => attribute.interval_ms);
+		return defaultWindow(intervals);
+	});
+
+	/** The notes and phases at their times on the axis, in the order of `notes.all`. */
+	readonly noteEvents: readonly SignalEvent[] = $derived.by(() =>
+		this.notes.all.map((note) => onAxis(note, this.timeline.shiftOf(note.sensorId))),
+	);
+
+	readonly ticks: readonly TimeTick[] = $derived.by(() =>
+		timeTicks(this.axis.window, this.axis.widthPx, this.timeline.originMs),
+	);
+
+	/** Reading a token forces a style calculation, so each is read once per theme. */
+	readonly palette: Palette = $derived.by(() => {
+		theme.resolved;
+		const colors: Record<string, string> = {};
+		return (token) => {
+			colors[token] ??= color(token);
+			return colors[token];
+		};
+	});
+
+	/** The events of each lane that has some. */
+	readonly eventLists: readonly (readonly SignalEvent[])[] = $derived.by(() => {
+		const readers = [...this.readers.values()].filter(({ labels }) => labels?.kind === "events");
+		return [this.noteEvents, ...readers.map(({ events }) => events)];
+	});
+
+	readonly backdrop: Backdrop = $derived.by(() => {
+		const { window } = this.axis;
+		const marks = this.eventLists.flatMap((events) => sparseMarks(events, window));
+		return { window, marks, ticks: this.ticks, palette: this.palette };
+	});
+
+	/** @param ownId the sensor whose signals are shown unless the URL names others */
+	constructor(ownId?: string) {
+		this.view = new ShownView(ownId);
+		this.timeline = new Timeline(this.view);
+		this.axis = new TrendAxis(() => (this.timeline.isRecorded ? this.timeline.whole : undefined));
+		const foundIds = $derived(JSON.stringify(this.view.sensors.map(({ sensor_id }) => sensor_id)));
+		this.notes = new SensorNotes(() => JSON.parse(foundIds));
+	}
+
+	/** Returns the available signals among some keys. */
+	signalsOf(keys: readonly string[]): ViewerSignal[] {
+		return keys.flatMap((key) => this.view.signals.get(key) ?? []);
+	}
+}

@@ -1,0 +1,242 @@
+<script lang="ts">
+import { type Snippet, untrack } from "svelte";
+import { innerHeight, innerWidth } from "svelte/reactivity/window";
+import { signalKey } from "../../charts/compare/compare-query.ts";
+import { VALUE_AXIS_PX } from "../../charts/trend/plot-canvas.ts";
+import { isTrendWindow } from "../../charts/trend/trend-window.ts";
+import { readClockQuery } from "../../stores/clock/clock-query.ts";
+import { syncClockWithUrl } from "../../stores/clock/clock-url.svelte.ts";
+import { viewClock } from "../../stores/clock/view-clock.svelte.ts";
+import { router } from "../../stores/navigation/router.svelte.ts";
+import EventList from "./events/event-list.svelte";
+import EventRow from "./events/event-row.svelte";
+import Lane from "./lanes/lane.svelte";
+import { plotGestures } from "./lanes/plot-gestures.ts";
+import { sampleEdits } from "./sample-edits.svelte.ts";
+import SidePanel from "./side-panel.svelte";
+import TimeAxis from "./time/time-axis.svelte";
+import TimeBar from "./time/time-bar.svelte";
+import { without } from "./view/view.ts";
+import type { ViewerSignal } from "./view/viewer-signals.ts";
+import type { ViewerState } from "./viewer-state.svelte.ts";
+
+interface Props {
+	viewer: ViewerState;
+	/** Controls at the end of the toolbar. */
+	actions?: Snippet;
+	/** The last part of the side panel. */
+	about?: Snippet;
+	/** The form for a signal's name, colour and usual range. */
+	settings?: Snippet<[signal: ViewerSignal, close: () => void]>;
+}
+
+const { viewer, actions, about, settings }: Props = $props();
+
+/** Number of lanes whose events stay listed while they are outside the screen. */
+const KEPT_LANES = 4;
+
+const { axis, timeline, view } = untrack(() => viewer);
+
+const bounds = $derived(timeline.isRecorded ? timeline.whole : undefined);
+syncClockWithUrl({
+	isWindow: isTrendWindow,
+	ownMs: () => (bounds ? bounds.toMs - bounds.fromMs : viewer.suitedMs),
+});
+
+// A recording is never live. It opens on the range in its URL, and otherwise on all of it.
+$effect(() => {
+	router.arrivals;
+	axis.live;
+	if (bounds === undefined) return;
+	untrack(() => {
+		const { heldAt, windowMs } = readClockQuery(router.query, isTrendWindow, Number.POSITIVE_INFINITY);
+		const hasSamples =
+			heldAt !== undefined && heldAt >= bounds.fromMs && heldAt - axis.windowMs <= bounds.toMs;
+		if (hasSamples) viewClock.hold(heldAt);
+		else if (heldAt === undefined && windowMs !== undefined)
+			axis.moveTo({ fromMs: bounds.fromMs, toMs: bounds.fromMs + windowMs });
+		else axis.moveTo(bounds);
+	});
+});
+
+$effect(() => {
+	if (bounds === undefined || viewClock.replaySpeed === 0 || axis.window.toMs < bounds.toMs) return;
+	viewClock.replay(0);
+	viewClock.hold(bounds.toMs);
+});
+
+const lanes = $derived(view.lanes.map((lane) => ({ lane, signals: viewer.signalsOf(lane.signals) })));
+const labelled = $derived(lanes.filter(({ signals }) => signals[0]?.groups.length === 0));
+const notes = $derived(viewer.noteEvents.toSorted((a, b) => a.atMs - b.atMs));
+
+/** One or two waveforms among slow values get more height, because their shape matters. */
+const hasFewWaves = $derived(viewer.plotted.filter(({ type }) => type.waveform).length <= 2);
+const weightOf = ([first]: readonly ViewerSignal[]): number =>
+	hasFewWaves && first?.type.waveform ? 1.5 : 1;
+
+/** The plots share the screen's height, down to a minimum at which eight fit a laptop and four a phone. */
+const height = $derived.by(() => {
+	const plots = lanes.reduce(
+		(sum, { signals }) => sum + weightOf(signals) * (signals[0]?.groups.length ?? 0),
+		0,
+	);
+	const maps = lanes.filter(({ signals }) => signals[0]?.type.tile === "map").length;
+	const isPhone = (innerWidth.current ?? 0) <= 760;
+	const controlsPx = isPhone ? 250 : 200;
+	const otherPx =
+		(viewer.isWall ? 100 : controlsPx) + 40 * (labelled.length + Math.sign(notes.length)) + 200 * maps;
+	const share = ((innerHeight.current ?? 0) - otherPx) / Math.max(1, plots) - (isPhone ? 26 : 1);
+	return Math.floor(
+		Math.max(isPhone || viewer.isWall ? 54 : 64, viewer.isWall ? share : Math.min(340, share)),
+	);
+});
+
+/** Whether the side panel is below the lanes. */
+const isNarrow = $derived((innerWidth.current ?? 0) <= 1_000);
+
+const tracks = $derived([...viewer.readers.values()].map(({ track }) => track));
+const error = $derived(tracks.find((track) => track.error)?.error);
+</script>
+
+<div
+	class="viewer"
+	class:wall={viewer.isWall}
+	style:--lane-height="{height}px"
+	style:--axis-width="{VALUE_AXIS_PX}px"
+>
+	{#if !viewer.isWall}
+		<div class="bar cluster gap-2 phone:gap-1 col-span-full">
+			<TimeBar {viewer} />
+			{#if actions}
+				<div class="hstack gap-1.5 ml-auto">{@render actions()}</div>
+			{/if}
+		</div>
+	{/if}
+	<div class="min-w-0" {@attach plotGestures(axis)}>
+		{#each view.missing as id (signalKey(id))}
+			<p class="py-1 text-soft wrap-anywhere" role="status">
+				{id.attributeId}
+				of {id.sensorId} is unavailable: it was deleted, or you don't have access.
+				<button
+					type="button"
+					class={["btn btn-sm", viewer.isWall && "hidden"]}
+					onclick={() => view.change((all) => without(all, signalKey(id)))}
+				>
+					Remove
+				</button>
+			</p>
+		{/each}
+		{#if error}
+			<p class="py-1 text-warn text-sm" role="alert">▲ Could not load history: {error.message}</p>
+		{/if}
+		{#if tracks.some(({ isPartial }) => isPartial)}
+			<p class="py-1 text-soft text-sm" role="status">
+				This time range has too many samples, so only a selection is shown. Choose a shorter range to see all
+				of them.
+			</p>
+		{/if}
+		{#if isNarrow && !viewer.isWall}
+			<EventList {viewer} isFolded />
+		{/if}
+		{#if notes.length > 0}
+			<div class="border-b border-line" data-testid="notes-lane">
+				<EventRow {viewer} name="Notes" token="--accent" events={notes} />
+			</div>
+		{/if}
+		{#key sampleEdits.count}
+			{#each lanes as entry (entry.lane.signals[0])}
+				<Lane
+					{viewer}
+					{...entry}
+					height={Math.floor(height * weightOf(entry.signals))}
+					{settings}
+					isKept={labelled.slice(0, KEPT_LANES).includes(entry)}
+				/>
+			{/each}
+			<TimeAxis {viewer} />
+		{/key}
+	</div>
+	<div class="side vstack content-start gap-4">
+		{#if !viewer.isWall}
+			<SidePanel {viewer} />
+			{#if !isNarrow}
+				<EventList {viewer} />
+			{/if}
+			{@render about?.()}
+		{/if}
+		{#if [...view.signals.values()].some(({ type }) => type.medical)}
+			<p class="text-caption">Not a medical device</p>
+		{/if}
+	</div>
+</div>
+
+<style>
+.viewer {
+	--head-width: 142px;
+	--name-size: 13px;
+	--value-size: 17px;
+	display: grid;
+	grid-template-columns: minmax(0, 1fr);
+	column-gap: 10px;
+}
+
+.viewer :global(.viewer-row) {
+	display: grid;
+	grid-template-columns: var(--head-width) minmax(0, 1fr);
+}
+
+/* The part of a row that the time axis spans. */
+.viewer :global(.time-area) {
+	position: absolute;
+	inset: 0 0 0 var(--axis-width);
+}
+
+.bar {
+	padding-block: 7px;
+	border-bottom: 1px solid var(--line);
+	background: var(--surface-0);
+}
+
+@media (min-width: 1001px) {
+	.viewer:not(.wall) {
+		grid-template-columns: minmax(0, 1fr) 224px;
+	}
+
+	.viewer:not(.wall) .side {
+		position: sticky;
+		top: 113px;
+		max-height: calc(100dvh - 121px);
+		overflow-y: auto;
+		padding: 4px 4px 4px 12px;
+		border-left: 1px solid var(--line);
+	}
+
+	.wall {
+		--head-width: 230px;
+		--name-size: clamp(13px, var(--lane-height) / 6, 20px);
+		--value-size: clamp(20px, var(--lane-height) / 3, 44px);
+	}
+
+	.wall :global(.signal-status) {
+		font-size: var(--name-size);
+	}
+}
+
+@media (min-width: 1001px) and (min-height: 601px) {
+	.bar {
+		position: sticky;
+		top: 64px;
+		z-index: 5;
+	}
+}
+
+@media (max-width: 760px) {
+	.viewer {
+		--value-size: 15px;
+	}
+
+	.viewer :global(.viewer-row) {
+		grid-template-columns: minmax(0, 1fr);
+	}
+}
+</style>
