@@ -1,6 +1,7 @@
 import type { DashboardOverview } from "@sensocto/protocol";
 import { findProgram, freePort, type LaunchedService, launchMosquitto, waitUntil } from "@sensocto/testkit";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { AUTH_REQUIRED, Caller } from "../harness/access-fixture.ts";
 import { metric } from "../harness/cluster-rig.ts";
 import { MqttSubscriber } from "../harness/live-clients.ts";
 import { TestServer } from "../launch-server.ts";
@@ -50,20 +51,16 @@ describe.skipIf(findProgram("mosquitto") === undefined)("a server with an existi
 		await other.client.publishAsync("sensocto/desk/co2", "600", { qos: 1 });
 		await expect.poll(() => valuesOf("desk", "co2"), WITHIN).toEqual([600]);
 		await post("belt", "heartrate=83.25&steps=5");
-		// The sample is repeated for subscribers that the announcement has attracted.
-		await expect.poll(() => other.values("sensocto-live/belt/heartrate"), WITHIN).toEqual([83.25, 83.25]);
-		expect(other.messages.filter(({ topic }) => topic.startsWith("sensocto-live/"))).toHaveLength(2);
+		await expect.poll(discoveries, WITHIN).toHaveLength(1);
+		await expect.poll(() => other.values("sensocto-live/belt/heartrate"), WITHIN).toEqual([83.25]);
+		expect(other.messages.filter(({ topic }) => topic.startsWith("sensocto-live/"))).toHaveLength(1);
 		expect(discoveries().map(({ text }) => JSON.parse(text))).toMatchObject([
-			{ state_topic: "sensocto-live/belt/heartrate", unit_of_measurement: "bpm", device: { name: "belt" } },
+			{ unit_of_measurement: "bpm", device: { name: "belt" } },
 		]);
 		expect((await server.sensor("belt"))?.attention_level).toBe("medium");
 
 		await other.client.publishAsync("homeassistant/status", "online", { qos: 1 });
-		await expect.poll(() => other.values("sensocto-live/belt/heartrate").length, WITHIN).toBe(3);
-		expect(other.messages.slice(-2).map(({ topic }) => topic.split("/").at(-1))).toEqual([
-			"config",
-			"heartrate",
-		]);
+		await expect.poll(discoveries, WITHIN).toHaveLength(2);
 		await other.client.publishAsync("sensocto/desk/co2", "601", { qos: 1 });
 		await expect.poll(() => valuesOf("desk", "co2"), WITHIN).toEqual([600, 601]);
 		await post("belt", "heartrate=84");
@@ -86,3 +83,43 @@ describe.skipIf(findProgram("mosquitto") === undefined)("a server with an existi
 		await expect.poll(() => other.values("sensocto-live/belt/heartrate")[0], WITHIN).toBe(86);
 	});
 });
+
+it.skipIf(findProgram("mosquitto") === undefined)(
+	"retains only what the token may see, while it is valid",
+	async () => {
+		const broker = (await launchMosquitto())!;
+		let server = await TestServer.launch(AUTH_REQUIRED);
+		onTestFinished(async () => void (await Promise.all([server.stop(), broker.stop()])));
+		const [ann, ben] = [await Caller.user(server), await Caller.user(server, "Ben")];
+		const room = await ann.room(ben);
+		await ann.feed("private", { open: true });
+		await ann.feed("shared", { open: false });
+		await ann.ok("POST", `${room.path}/sensors/shared`);
+		await ann.feed("shared", { open: true });
+		await ben.feed("own", { open: true });
+		const created = await ben.ok("POST", "/api/me/tokens", { name: "broker" });
+		await server.process.stop(WITHIN.timeout);
+		const publishing = {
+			MQTT_BROKER_URL: broker.url,
+			MQTT_BROKER_TOKEN: created.token,
+			MQTT_BROKER_PUBLISH: "+,private",
+		};
+		server = await TestServer.launch({ ...AUTH_REQUIRED, ...publishing, DATA_DIR: server.dataDir });
+		for (const caller of [ann, ben]) caller.server = server;
+
+		/** Returns the sensor of each retained message. */
+		async function retained() {
+			const reader = await MqttSubscriber.open(broker.url, ["homeassistant/#"]);
+			// The broker responds after it has sent the retained messages.
+			await reader.client.subscribeAsync("end");
+			await reader.close();
+			return reader.messages.map(({ topic }) => /own|shared|private/.exec(topic)?.[0]).sort();
+		}
+		await expect.poll(retained, WITHIN).toEqual(["own", "own", "shared", "shared"]);
+		await ann.ok("DELETE", `${room.path}/sensors/shared`);
+		await expect.poll(retained, WITHIN).toEqual(["own", "own"]);
+		await ben.ok("DELETE", `/api/me/tokens/${created.id}`);
+		await expect.poll(retained, WITHIN).toEqual([]);
+	},
+	240_000,
+);

@@ -22,7 +22,7 @@ export interface Column {
 
 /** Converts a column into single samples, in the form in which devices send them. */
 export function samplesOf(
-	{ dt, gap, t0, v }: Column,
+	{ dt, gap, t0, v }: Omit<Column, "arrived">,
 	type: AttributeType,
 	unit: string | null,
 ): LiveSample[] {

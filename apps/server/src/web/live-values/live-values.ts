@@ -1,15 +1,19 @@
-import { type AttributeType, LIMITS, type Subscription } from "@sensocto/protocol";
+import { type AttributeType, LIMITS, type Subscription, typeOfAttribute } from "@sensocto/protocol";
 import type { Release } from "@sensocto/supervision";
 import type { Logger } from "pino";
 import { ALL_ATTRIBUTES } from "../../domain/attention/sensor-interest.ts";
 import { Viewing, type ViewingContext } from "../../domain/attention/viewing.ts";
 import type { ViewerSink } from "../../domain/delivery/viewers/viewer.ts";
+import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { SensorAudience } from "../../domain/sensor-index/sensor-audience.ts";
 import type { SensorIdResolver } from "../../domain/sensor-index/sensor-id-resolver.ts";
 import { visibleRecords } from "../../domain/sensor-index/visible-records.ts";
+import { shownTo, summarise } from "../../domain/sensors/listing/summarise.ts";
 import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
+import { SerialQueue } from "../../infrastructure/serial-queue.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";
 import type { VisibleSensors } from "../../policy/visible-sensors.ts";
+import type { HistoryReader } from "../../storage/history/read/history-reader.ts";
 import { type Column, type LiveSample, samplesOf } from "./live-sample.ts";
 
 /** Selects attributes by id. An omitted id selects all. */
@@ -35,6 +39,15 @@ export interface LiveBatch {
 	readonly samples: readonly LiveSample[];
 }
 
+/** An attribute with its newest sample, if it has one that the subscriber may see. */
+export interface LastValue extends LiveBatch {
+	/** Server time minus device time, in ms. */
+	readonly clockOffsetMs: number;
+}
+
+/** Maximum number of samples that {@link LiveValues.readHistory} returns. More are decimated. */
+const MAX_HISTORY_POINTS = 2_000;
+
 /** The receiving side of {@link LiveValues}. */
 export interface Subscriber {
 	readonly identity: Identity;
@@ -51,6 +64,11 @@ export interface LiveValuesContext extends ViewingContext {
 	readonly log: Logger;
 	readonly audience: Pick<SensorAudience, "visibleTo">;
 	readonly idResolver: Pick<SensorIdResolver, "resolveForReading">;
+	readonly ownership: Pick<Ownership, "resource">;
+	readonly history: {
+		readonly reader: Pick<HistoryReader, "read">;
+		readonly pool: { drain(): Promise<void> };
+	};
 	onSensorChange(listener: (record: SensorRecord) => void): Release;
 }
 
@@ -70,6 +88,7 @@ export class LiveValues implements ViewerSink {
 	readonly #releases: Release[];
 	/** The subscribed attribute ids of each sensor. */
 	readonly #subscribed = new Map<string, Set<string>>();
+	readonly #reads = new SerialQueue();
 	readonly #own = new Set<string>();
 	/** Sensors whose subscriptions are updated in the next microtask. */
 	readonly #changed = new Set<string>();
@@ -116,14 +135,72 @@ export class LiveValues implements ViewerSink {
 		this.#touch(sensorId);
 	}
 
-	/** Whether a sensor still exists, and the subscriber may see it. */
-	sees(sensorId: string): boolean {
-		const id = this.#context.idResolver.resolveForReading(this.#subscriber.identity, sensorId);
-		return (
-			!this.#isClosed &&
-			this.#context.registry.lookup(id) !== undefined &&
-			this.#visibleSensors?.sees(id) !== false
+	/** Returns the ids of the named sensors, and of the visible ones that pass a test if the selection has a wildcard. */
+	selectedIds(test: (record: SensorRecord) => boolean): string[] {
+		const all =
+			this.#wildcards.length > 0 ? [...visibleRecords(this.#context.registry, this.#visibleSensors)] : [];
+		const matching = all.filter(test).slice(0, LIMITS.subscriptionsPerViewer);
+		return [...this.#selectors.flatMap(({ sensorId }) => sensorId ?? []), ...matching.map(({ id }) => id)];
+	}
+
+	/**
+	 * Returns the selected attributes of a sensor that the subscriber may see, also while the sensor is offline. Returns
+	 * undefined if the sensor does not exist.
+	 */
+	lastValues(sensorId: string): LastValue[] | undefined {
+		const { attention, ownership, registry } = this.#context;
+		const id = this.#actualId(sensorId);
+		const record = registry.lookup(id);
+		if (record === undefined) return undefined;
+		if (this.#isClosed || this.#visibleSensors?.sees(id) === false) return [];
+		const selectors = this.#selectorsOf(id).filter((each) => (each.sensorId ?? id) === sensorId);
+		const { attributes } = shownTo(
+			this.#subscriber.identity,
+			summarise(record, attention),
+			ownership.resource(id),
 		);
+		return attributes.flatMap((attribute) => {
+			const { attribute_id: attributeId, last_value: last, unit } = attribute;
+			if (!selectors.some((each) => (each.attributeId ?? attributeId) === attributeId)) return [];
+			const isSeen = last !== null && this.#visibleSensors?.seesLatest(id, last.timestamp) !== false;
+			return {
+				sensorId,
+				sensorName: record.name,
+				attributeId,
+				attributeName: attribute.display_name,
+				type: typeOfAttribute(attribute),
+				intervalMs: attribute.interval_ms,
+				clockOffsetMs: record.clockOffsetMs ?? 0,
+				isPast: true,
+				samples: isSeen ? [{ timestamp: last.timestamp, value: last.payload, ...(unit && { unit }) }] : [],
+			};
+		});
+	}
+
+	/** Reads the stored samples that the subscriber may see between two device times. Resolves with undefined after a failure. */
+	async readHistory(signal: LastValue, fromMs: number, toMs: number): Promise<LiveSample[] | undefined> {
+		const { history, log } = this.#context;
+		const { attributeId, clockOffsetMs, samples, type } = signal;
+		const sensorId = this.#actualId(signal.sensorId);
+		const query = { sensorId, attributeId, fromMs, toMs, maxPoints: MAX_HISTORY_POINTS };
+		try {
+			await history.pool.drain();
+			const stored = await this.#reads.run(() => history.reader.read(query));
+			if (stored === undefined) return [];
+			const startMs = this.#visibleSensors?.historyStart(sensorId, clockOffsetMs) ?? fromMs;
+			return samplesOf(stored, type, samples[0]?.unit ?? null).filter(
+				({ timestamp }) => timestamp >= startMs,
+			);
+		} catch (error) {
+			log.warn({ err: error, sensor: sensorId }, "failed to read the history of a published value");
+			return undefined;
+		}
+	}
+
+	/** A wildcard reports actual ids, whereas a selector may name a per-user sensor without its suffix. */
+	#actualId(sensorId: string): string {
+		if (!this.#selectors.some((each) => each.sensorId === sensorId)) return sensorId;
+		return this.#context.idResolver.resolveForReading(this.#subscriber.identity, sensorId);
 	}
 
 	/** Ends the delivery and releases the subscriber's attention. */

@@ -3,14 +3,22 @@ import type { WebParts } from "../web-parts.ts";
 import { LiveValues, type Subscriber } from "./live-values.ts";
 import type { ValueStream } from "./value-stream.ts";
 
-type Dependencies = Pick<WebParts, "sensorIndex" | "sensors">;
+type Dependencies = Pick<WebParts, "history" | "sensorIndex" | "sensors">;
 
 /** Live values for clients that do not use the channel protocol: `GET /api/stream`, and the source for MQTT. */
 export function liveValuesPart(
 	{ log, parts }: Base,
-	{ sensorIndex: { audience, idResolver }, sensors }: Dependencies,
+	{ history, sensorIndex: { audience, idResolver, ownership }, sensors }: Dependencies,
 ) {
-	const context = { ...sensors.viewing, log, audience, idResolver, onSensorChange: sensors.onChange };
+	const context = {
+		...sensors.viewing,
+		log,
+		audience,
+		history,
+		idResolver,
+		ownership,
+		onSensorChange: sensors.onChange,
+	};
 	const liveValues = (subscriber: Subscriber): LiveValues => new LiveValues(context, subscriber);
 	const streams = new Set<ValueStream>();
 	return parts.make(

@@ -5,11 +5,12 @@ import { type Base, type Upgrades, worker } from "../../part.ts";
 import { type Identity, OPEN } from "../../policy/identity.ts";
 import type { WebParts } from "../web-parts.ts";
 import { BrokerClient } from "./broker/broker-client.ts";
+import { installationId } from "./broker/installation-id.ts";
 import { MqttServer } from "./mqtt-server.ts";
 
 type Dependencies = Pick<
 	WebParts,
-	"accounts" | "cluster" | "devices" | "liveValues" | "payloads" | "quotas" | "sensorIndex"
+	"accounts" | "cluster" | "database" | "devices" | "liveValues" | "payloads" | "quotas" | "sensorIndex"
 >;
 
 /** MQTT: the endpoint for devices and subscribers, and the client of an existing broker. Both are off by default. */
@@ -18,6 +19,7 @@ export function mqttPart(
 	{
 		accounts: { authenticator, isStillValid, whileValid },
 		cluster,
+		database,
 		devices,
 		liveValues,
 		sensorIndex,
@@ -67,6 +69,8 @@ export function mqttPart(
 		new BrokerClient({
 			...shared,
 			url: url!,
+			installationId: () => installationId(database.ref),
+			onDeleted: (listener) => sensorIndex.sources.onDeleted(listener),
 			filters: settings.MQTT_BROKER_TOPICS,
 			published: settings.MQTT_BROKER_PUBLISH,
 			discoveryPrefix: settings.MQTT_BROKER_DISCOVERY,

@@ -3,15 +3,22 @@ import { backoffMs } from "@sensocto/protocol";
 import type { Release, Scope, Worker } from "@sensocto/supervision";
 import type { Identity } from "../../../policy/identity.ts";
 import { BrokerSession, type BrokerSessionContext } from "./broker-session.ts";
-import type { Pace } from "./discovery.ts";
+import type { AnnouncedSensors } from "./retained-states.ts";
 
 const RECONNECT = { firstMs: 1_000, maxMs: 30_000 };
+
+const REFRESH_MS = 1_000;
+
+/** Time for which the last messages may take to reach the broker, in ms. */
+const FLUSH_MS = 5_000;
 
 /** Dependencies and settings of {@link BrokerClient}. */
 export interface BrokerClientContext extends BrokerSessionContext {
 	readonly url: string;
 	/** Returns the identity with which the connection feeds and reads sensors, or null if its token is invalid. */
 	identify(): Promise<Identity | null>;
+	installationId(): Promise<string>;
+	onDeleted(listener: () => void): Release;
 	/** Calls `end` when the token becomes invalid. Returns a function that stops watching. */
 	whileValid(who: Identity, end: () => void): Release;
 }
@@ -26,7 +33,8 @@ export interface BrokerClientContext extends BrokerSessionContext {
  */
 export class BrokerClient implements Worker {
 	readonly #context: BrokerClientContext;
-	readonly #paces = new Map<string, Pace>();
+	readonly #announced: AnnouncedSensors = new Map();
+	#installation: string | undefined;
 	#session: BrokerSession | undefined;
 	#retries = 0;
 	#lastProblem: string | undefined;
@@ -46,6 +54,13 @@ export class BrokerClient implements Worker {
 
 	start(scope: Scope): void {
 		scope.run(() => this.#attempt(scope));
+		scope.every(REFRESH_MS, () => this.#session?.refresh());
+		scope.defer(this.#context.onDeleted(() => this.#forgetHistory()));
+	}
+
+	#forgetHistory(): void {
+		for (const signals of this.#announced.values())
+			for (const state of signals.values()) state.forgetHistory();
 	}
 
 	async #attempt(scope: Scope): Promise<void> {
@@ -65,6 +80,8 @@ export class BrokerClient implements Worker {
 		const { connect } = await import("mqtt");
 		const identity = await identify();
 		if (identity === null) return INVALID_TOKEN;
+		this.#installation ??= await this.#context.installationId();
+		const lasting = { announced: this.#announced, installation: this.#installation };
 		if (scope.signal.aborted) return "";
 		// The library would split a password at a colon.
 		const url = new URL(this.#context.url);
@@ -91,7 +108,7 @@ export class BrokerClient implements Worker {
 		client.once("close", () => end("the connection was closed"));
 		client.once("connect", () => {
 			try {
-				this.#session = session = new BrokerSession(this.#context, client, identity, this.#paces);
+				this.#session = session = new BrokerSession(this.#context, client, identity, lasting);
 				session.start();
 			} catch (error) {
 				return fail(error);
@@ -108,7 +125,13 @@ export class BrokerClient implements Worker {
 				.then(() => done());
 		const revocation =
 			identity.kind === "open" ? "the server has closed its connections without a token" : INVALID_TOKEN;
-		const releases = [whileValid(identity, () => end(revocation)), scope.defer(() => end(""))];
+		const revoke = (): void => {
+			resolve(revocation);
+			session?.withdraw();
+			client.end(session === undefined);
+			scope.after(FLUSH_MS, () => void client.stream.destroy());
+		};
+		const releases = [whileValid(identity, revoke), scope.defer(() => end(""))];
 		try {
 			return await ended;
 		} finally {

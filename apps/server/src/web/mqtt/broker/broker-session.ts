@@ -25,7 +25,7 @@ export class BrokerSession {
 	readonly #context: BrokerSessionContext;
 	readonly #client: MqttClient;
 	readonly #sensors: MqttSensors;
-	readonly #publisher: BrokerPublisher | undefined;
+	readonly #publisher: BrokerPublisher;
 	/** The topic on which Home Assistant reports its start, if values are announced to it. */
 	readonly #statusTopic: string | undefined;
 	readonly #logged = new Set<string>();
@@ -35,26 +35,26 @@ export class BrokerSession {
 		context: BrokerSessionContext,
 		client: MqttClient,
 		identity: Identity,
-		paces: BrokerPublisherContext["paces"],
+		lasting: Pick<BrokerPublisherContext, "announced" | "installation">,
 	) {
 		this.#context = context;
 		this.#client = client;
-		if (context.published.length > 0) {
-			this.#publisher = new BrokerPublisher({
-				...context,
-				identity,
-				paces,
-				bufferedBytes: () => client.stream.writableLength,
-				publish: (topic, payload) => client.publish(topic, payload),
-				failed: () => client.stream.destroy(),
-			});
-			if (context.discoveryPrefix !== null) this.#statusTopic = `${context.discoveryPrefix}/status`;
-		}
+		this.#publisher = new BrokerPublisher({
+			...context,
+			identity,
+			...lasting,
+			bufferedBytes: () => client.stream.writableLength,
+			publish: (topic, payload) => client.publish(topic, payload),
+			retain: (topic, payload) => client.publish(topic, payload, { retain: true }),
+			failed: () => client.stream.destroy(),
+		});
+		if (context.published.length > 0 && context.discoveryPrefix !== null)
+			this.#statusTopic = `${context.discoveryPrefix}/status`;
 		this.#sensors = new MqttSensors({
 			payloads: context.payloads,
 			identity,
 			isBroker: true,
-			join: reportingJoin(context, (id, isOwn) => this.#publisher?.setOwn(id, isOwn)),
+			join: reportingJoin(context, (id, isOwn) => this.#publisher.setOwn(id, isOwn)),
 			notify: () => {}, // The server writes to the broker only what MQTT_BROKER_PUBLISH selects.
 		});
 	}
@@ -62,11 +62,20 @@ export class BrokerSession {
 	/** Subscribes and starts publishing. */
 	start(): void {
 		const { filters, log } = this.#context;
-		if (this.#publisher?.start() === false)
+		if (!this.#publisher.start())
 			log.error(
 				{ limit: LIMITS.subscriptionsPerViewer },
 				"MQTT_BROKER_PUBLISH matches too many attributes; some sensors are not published",
 			);
+		// An earlier connection may have left messages, even if nothing is published any more.
+		for (const filter of this.#publisher.states?.filters ?? [])
+			this.#client.subscribe(filter, (error) => {
+				if (error)
+					log.info(
+						{ filter, reason: error.message },
+						"cannot check the retained messages at the MQTT broker",
+					);
+			});
 		const status = this.#statusTopic;
 		const needsStatus = status !== undefined && !filters.some((filter) => matchesFilter(filter, status));
 		for (const filter of needsStatus ? [status, ...filters] : filters)
@@ -78,9 +87,11 @@ export class BrokerSession {
 
 	/** Handles one message. A rejected message is logged, and does not affect the others. */
 	async receive({ payload, retain, topic }: IPublishPacket): Promise<void> {
-		if (this.#isClosed || isPublishedTopic(topic)) return;
+		if (this.#isClosed) return;
+		if (isPublishedTopic(topic))
+			return retain ? this.#publisher.states?.adopt(topic, String(payload)) : undefined;
 		if (topic === this.#statusTopic)
-			return String(payload) === "offline" ? undefined : this.#publisher?.repeatAnnouncements();
+			return String(payload) === "offline" ? undefined : this.#publisher.states?.repeat();
 		try {
 			if (payload.length > LIMITS.frameBytes)
 				return this.#rejected(topic, "The message is larger than 4 MB.");
@@ -94,10 +105,21 @@ export class BrokerSession {
 		}
 	}
 
+	/** See {@link BrokerPublisher.refresh}. */
+	refresh(): void {
+		if (!this.#isClosed) this.#publisher.refresh();
+	}
+
+	/** Clears the retained messages and closes the session, because its token is no longer valid. */
+	withdraw(): void {
+		this.#publisher.states?.clearAll();
+		this.close();
+	}
+
 	/** Disconnects the sensors and stops publishing. */
 	close(): void {
 		this.#isClosed = true;
-		this.#publisher?.close();
+		this.#publisher.close();
 		this.#sensors.close();
 	}
 

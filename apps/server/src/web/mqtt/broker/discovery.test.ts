@@ -36,7 +36,12 @@ it("gives similar ids different topics that Home Assistant accepts and that the 
 
 it("announces each known field of a slow vector", () => {
 	expect(announce("battery", { level: 80, charging: true })).toMatchObject([
-		{ config: { name: "battery level", value_template: "{{ (value_json.value or {}).get('level') }}" } },
+		{
+			config: {
+				name: "battery level",
+				value_template: "{{ (value_json.value or {}).get('level') if value else None }}",
+			},
+		},
 		{ topic: expect.stringContaining("/binary_sensor/"), config: { payload_on: "True" } },
 	]);
 });
@@ -75,6 +80,14 @@ it.each([
 	["Inverter", "battery_energy_in", "kWh", "energy", "total_increasing"],
 	["Battery charger", "energy", "kWh", "energy", "total_increasing"],
 	["Rain barrel", "water_used", "L", "water", "total_increasing"],
+	["Cellar", "gas", "m3", "gas", "total_increasing"],
+	["Gas meter", "total", "m3", "gas", "total_increasing"],
+	["Cellar", "Water", "l", "water", "total_increasing"],
+	["Cellar", "oil_used", "l", "volume", "total_increasing"],
+	["Garden", "tank", "l", "volume_storage", "measurement"],
+	["Plug", "energy", "kwh", "energy", "total_increasing"],
+	["Tariff", "price", "EUR / kWh", undefined, "measurement"],
+	["Tariff", "gas_price", "EUR / m³", undefined, "measurement"],
 	["Cellar", "gas", "m³", "gas", "total_increasing"],
 ])(
 	"distinguishes contents from meters: %s, %s in %s",

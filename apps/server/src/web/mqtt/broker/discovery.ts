@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { DEFAULT_OVERDUE_MS, isRecord, type JsonValue } from "@sensocto/protocol";
+import { type AttributeType, DEFAULT_OVERDUE_MS, isRecord, type JsonValue } from "@sensocto/protocol";
 import type { LiveBatch } from "../../live-values/live-values.ts";
 import { classesOf } from "./entity-classes.ts";
 
@@ -32,6 +32,10 @@ export function expiryAfter(longestMs: number): number {
 	return MIN_EXPIRY_S * 2 ** Math.max(0, Math.ceil(Math.log2((3 * longestMs) / 1_000 / MIN_EXPIRY_S)));
 }
 
+/** Returns whether signals of a type get no entity, because Home Assistant stores every change. */
+export const isTooFast = ({ delivery, shape, waveform }: AttributeType): boolean =>
+	waveform === true || (shape === "vector" && delivery === "every");
+
 /** A Home Assistant discovery message. */
 export interface Discovery {
 	readonly topic: string;
@@ -40,7 +44,7 @@ export interface Discovery {
 
 /**
  * Returns the discovery messages of an attribute: one entity for a number, text or boolean, and one for each field of a
- * vector. Returns none for fast signals, because Home Assistant stores every change, and none for other structures.
+ * vector. Returns none for fast signals and for other structures.
  */
 export function discoveriesOf(
 	prefix: string,
@@ -51,20 +55,24 @@ export function discoveriesOf(
 ): Discovery[] {
 	const { attributeId, attributeName, samples, sensorId, sensorName, type } = batch;
 	const { unit, value } = samples.findLast((sample) => sample.value !== null) ?? {};
-	if (value === undefined || type.waveform || (type.shape === "vector" && type.delivery === "every"))
-		return [];
+	if (value === undefined || isTooFast(type)) return [];
 
 	const entity = (state: JsonValue | undefined, field?: string, fieldUnit = unit): Discovery[] => {
 		if (typeof state === "object" || state === undefined) return [];
 		const id = idOf(field === undefined ? [sensorId, attributeId] : [sensorId, attributeId, field]);
 		const path = field === undefined ? "value_json.value" : `(value_json.value or {}).get('${field}')`;
 		const isSwitch = typeof state === "boolean";
+		// Home Assistant rejects a longer state.
+		const shown = typeof state === "string" ? `(${path} | string)[:255]` : path;
 		const config = {
 			name: [attributeName ?? attributeId, field ?? []].flat().join(" "),
 			unique_id: `sensocto_${id}`,
 			state_topic: stateTopic,
 			// A template renders booleans as Python does.
-			value_template: `{{ ${path} }}`,
+			value_template: `{{ ${shown} if value else None }}`,
+			// An empty message clears the state.
+			availability_topic: stateTopic,
+			availability_template: "{{ 'online' if value else 'offline' }}",
 			...(isSwitch && { payload_on: "True", payload_off: "False" }),
 			...(typeof state === "number" && {
 				...classesOf({

@@ -1,16 +1,22 @@
-/** Home Assistant's device classes, by a pattern for an attribute's type, id and unit. */
+/** Home Assistant's device classes, by a pattern for the unit. */
 const DEVICE_CLASSES = Object.entries({
-	temperature: / (?:°C|°F|K)$/,
-	humidity: /^humidity .* %$/,
-	battery: /^battery .* %$/,
-	pressure: / (?:[hk]?Pa|m?bar|psi|inHg|mmHg)$/,
-	illuminance: / lx$/,
-	energy: / [kM]?Wh$/,
-	power: / k?W$/,
-	voltage: / m?V$/,
-	current: / m?A$/,
-	gas: /gas.* m³$/,
-	water: /(?:water|total).* (?:m³|L)$/,
+	temperature: /^(?:°C|°F|K)$/,
+	pressure: /^(?:[hk]?Pa|m?bar|psi|inHg|mmHg)$/,
+	illuminance: /^lx$/,
+	energy: /^[kM]?Wh$/,
+	power: /^k?W$/,
+	voltage: /^m?V$/,
+	current: /^m?A$/,
+});
+
+/** The only spellings that Home Assistant accepts, by a pattern for the others. */
+const SPELLINGS = Object.entries({
+	lx: /^lux$/i,
+	"m³": /^m\^?3$/i,
+	L: /^(?:l|lit(?:er|re)s?)$/i,
+	Wh: /^wh$/i,
+	kWh: /^kwh$/i,
+	kW: /^kw$/i,
 });
 
 /** Words for the amount that a container holds. */
@@ -41,13 +47,25 @@ export interface AnnouncedNumber {
  * value for a new meter, so only a value that can be a meter's gets that class.
  */
 export function classesOf(number: AnnouncedNumber): object {
-	const unit = number.unit === "lux" ? "lx" : number.unit || undefined;
-	const stored = storageClassOf(number);
-	const device_class =
-		stored ?? DEVICE_CLASSES.find(([, pattern]) => pattern.test(`${number.subject} ${unit}`))?.[0];
+	const given = number.unit ?? "";
+	const unit = SPELLINGS.find(([, pattern]) => pattern.test(given))?.[0] ?? given;
+	const device_class = storageClassOf({ ...number, unit }) ?? deviceClassOf(number, unit);
 	const total = number.declines ? "total" : "total_increasing";
-	const state_class = /^(?:energy|gas|water)$/.test(device_class ?? "") ? total : "measurement";
-	return { state_class, device_class, unit_of_measurement: unit };
+	const state_class = /^(?:energy|gas|water|volume)$/.test(device_class ?? "") ? total : "measurement";
+	return { state_class, device_class, unit_of_measurement: unit || undefined };
+}
+
+function deviceClassOf(
+	{ attributeName, sensorName, subject }: AnnouncedNumber,
+	unit: string,
+): string | undefined {
+	if (unit === "%") return /^(humidity|battery) /.exec(subject)?.[1];
+	if (unit !== "m³" && unit !== "L") return DEVICE_CLASSES.find(([, pattern]) => pattern.test(unit))?.[0];
+	const name = wordsOf(`${subject} ${attributeName ?? ""}`);
+	const names = `${name} ${wordsOf(sensorName)}`;
+	if (unit === "m³" && (/water|wasser/.test(name) ? name : names).includes("gas")) return "gas";
+	if (/water|wasser|total/.test(name) || /water.?meter|wasserz/.test(names)) return "water";
+	return FLOW.test(name) || /\bmeter|zähler/.test(names) ? "volume" : undefined;
 }
 
 /** Returns the device class of a battery's or tank's content, or undefined for any other number. */
