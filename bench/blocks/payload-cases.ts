@@ -69,6 +69,9 @@ export async function httpCases(rig: Rig): Promise<void> {
 				),
 			true,
 		);
+	await rig.measure(group, "a long statement to /query", () =>
+		accepted(`q=CREATE+DATABASE+${"x".repeat(16_000)}`, "/query"),
+	);
 	const topic = "/api/sensors/mapped/data";
 	for (let n = 0; n < 1_000; n++)
 		await rig.ok("POST", "/api/message-mappings", {

@@ -11,6 +11,7 @@ const sending: Story = async ({ maker: { caller, thermometer }, unique }) => {
 	await caller.post(`${at}/data`, { air: { co2: 613 } });
 	await caller.get(`${at}/data?co2=615`);
 	for (const path of ["/write", "/api/v2/write"]) await caller.post(path, `${thermometer} temperature=21`);
+	await caller.post("/query", "q=CREATE+DATABASE+telegraf");
 	const { recipe } = await caller.get(`${at}/recipe`);
 	await caller.post(`${at}/recipe/preview`, { recipe });
 	await caller.put(`${at}/recipe`, { recipe });

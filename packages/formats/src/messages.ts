@@ -1,9 +1,10 @@
 // The reader of device messages. It has its own entry point, so that browsers load it only for a file that needs it.
 
+export { EntityLines, isEntityLine } from "./message/entity-lines.ts";
 export { hasField, isNumeric, numberIn } from "./message/field-values.ts";
 export { Flattener } from "./message/flatten.ts";
 export { BYTE_ESCAPE } from "./message/latin-1.ts";
-export { addPoint, MAX_LINE, parseLine } from "./message/line-protocol.ts";
+export { addPoint, MAX_LINE, type Point, parseLine } from "./message/line-protocol.ts";
 export { checkLines, PAYLOAD_LIMITS, tooLarge, unreadable } from "./message/payload-limits.ts";
 export { JsonReader, type Target } from "./message/read-json.ts";
 export {
@@ -23,6 +24,7 @@ export { isId, senderKeys } from "./message/record-labels.ts";
 export { findTime, findTimeAxis, readDate, timesIn } from "./message/record-time.ts";
 export { layoutOf } from "./message/row-layout.ts";
 export { readTable, type Table } from "./message/table-text.ts";
+export { withoutSecrets } from "./message/text-secrets.ts";
 export { type OffsetOf, placeTimes, timeZones } from "./message/time-zones.ts";
 export { type Vendor, vendorOf } from "./recipe/apply-vendor.ts";
 export { isQuantity, unitInName } from "./recipe/name-units.ts";

@@ -112,11 +112,22 @@ describe("POST /api/sensors/:id/data", () => {
 		const write = (body: string) => fetch(`${server.url}${path}?db=x&precision=s`, { method: "POST", body });
 		const [id, seconds] = [`hd7-${path.length}`, Math.floor(Date.now() / 1_000) - 5];
 		expect((await write(`${id},room=lab co2=612i ${seconds}`)).status).toBe(204);
-		expect(await (await write(`${id},room=lab voc=3\nbroken`)).text()).toContain("line 2");
+		const partial = await write(`${id},room=lab voc=3\nbroken`);
+		expect([partial.status, await partial.text()]).toEqual([400, expect.stringContaining("line 2")]);
 		expect((await server.sensor(`${id}/lab`))!.attributes).toMatchObject([
 			{ attribute_id: "co2", last_value: { payload: 612, timestamp: seconds * 1_000 } },
 			{ attribute_id: "voc" },
 		]);
+	});
+
+	it("accepts Telegraf's CREATE DATABASE, and no other query", async () => {
+		const query = (q: string) =>
+			server.request("/query", { method: "POST", body: new URLSearchParams({ q }) });
+		expect(await query('CREATE DATABASE "telegraf"')).toEqual({
+			status: 200,
+			body: { results: [{ statement_id: 0 }] },
+		});
+		expect((await query("CREATE DATABASE a; DROP DATABASE b")).status).toBe(400);
 	});
 
 	it.each(["", "json", "text/plain;;"])("ignores the invalid content type %j", async (type) => {

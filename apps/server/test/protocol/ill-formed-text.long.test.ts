@@ -82,7 +82,7 @@ describe("every route", () => {
 				({ method, url }) =>
 					["POST", "PUT", "PATCH", "DELETE"].includes(method) &&
 					!OPAQUE_BODY.test(url) &&
-					!url.endsWith("/write"),
+					!/\/(?:write|query)$/.test(url),
 			);
 			expect(await accepting(selected, (route) => send(route.method, pathOf(route), body))).toEqual([]);
 		},

@@ -1,11 +1,13 @@
 import { isSecret } from "../recipe/names.ts";
 import type { Flattener, Scope } from "./flatten.ts";
 import type { Signal } from "./readings.ts";
+import { withoutSecrets } from "./text-secrets.ts";
 
 /** One line of InfluxDB's line protocol. */
 export interface Point {
 	/** The measurement, followed by the tag values in the order of their keys. */
 	readonly series: readonly string[];
+	readonly tags: ReadonlyMap<string, string>;
 	readonly fields: readonly (readonly [key: string, value: unknown])[];
 	readonly timestamp: number | undefined;
 }
@@ -15,7 +17,7 @@ export const MAX_LINE = 65_536;
 
 const MEASUREMENT = /(?:[^\\, ]|\\.)+/y;
 const TAG = /,((?:[^\\,= ]|\\.)+)=((?:[^\\, ]|\\.)+)/y;
-const FIELD = /((?:[^\\,= ]|\\.)+)=("(?:[^\\"]|\\.)*"|[^," ]+)/y;
+const FIELD = /((?:[^\\,= ]|\\.)+)=("(?:[^\\"]|\\[\s\S])*"|[^," ]+)/y;
 const END = /(?: +(-?\d+))? *$/y;
 const NUMBER = /^[-+]?(?:\d+[iu]|(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][-+]?\d+)?)$/;
 const BOOLEAN = /^(?:t|true|f|false)$/i;
@@ -59,7 +61,26 @@ export function parseLine(line: string): Point | undefined {
 	if (end === null) return undefined;
 	const values = tags.sort(([a], [b]) => (a < b ? -1 : 1)).map(([, value]) => value);
 	const timestamp = end[1] === undefined ? undefined : Number(end[1]);
-	return { series: [unescaped(measurement), ...values], fields, timestamp };
+	return {
+		series: [unescaped(measurement), ...values],
+		tags: new Map(tags),
+		fields: withoutTokens(fields),
+		timestamp,
+	};
+}
+
+/** Removes the secrets within texts. Home Assistant also sends the digits of a text `NAME_str` as the number `NAME`. */
+function withoutTokens(fields: [string, unknown][]): [string, unknown][] {
+	let secret: Set<string> | undefined;
+	for (const field of fields) {
+		const [key, value] = field;
+		if (typeof value !== "string") continue;
+		field[1] = withoutSecrets(value);
+		if (field[1] === value && !isSecret(key, value)) continue;
+		secret ??= new Set();
+		secret.add(key);
+	}
+	return secret === undefined ? fields : fields.filter(([key]) => !secret.has(`${key}_str`));
 }
 
 function fieldValue(text: string): unknown {

@@ -150,6 +150,8 @@ export class SensorReadings {
 	keepsTimes = false;
 	/** Whether a timestamp identifies a value, as in line protocol, so that a repetition is no new sample. */
 	hasPoints = false;
+	/** Whether every text is valid, also in a field that has had numbers. */
+	keepsTexts = false;
 	/** Whether the device sends each reading when it is measured, and never a backlog. */
 	isLive = false;
 	/** Whether the device has sent a message without values, which keeps its sensor online. */
@@ -275,6 +277,13 @@ export class SensorReadings {
 		return hasTextCodes(this.#storedColumn(name));
 	}
 
+	/** Returns whether the owner or the recipe decides the unit of a field. */
+	hasOwnUnit(name: string): boolean {
+		const { factor, offset, skip, unit } = this.#storedColumn(name) ?? PLAIN;
+		const given = this.#given?.get(idOf(name))?.unit;
+		return skip === true || unit !== undefined || (given ?? factor ?? offset) !== undefined;
+	}
+
 	/** A device uses the settings of its parent where it has none. */
 	#storedColumn(name: string): RecipeColumn | undefined {
 		const own = columnOf(this.recipe, name);
@@ -351,6 +360,13 @@ export class SensorReadings {
 			event: "update_attributes",
 			payload: { action: "register", attribute_id: name, metadata },
 		});
+	}
+
+	/** Replaces a signal's unit, also for its stored samples. A registration alone would convert new values to the old unit. */
+	relabel(signal: Signal): void {
+		const payload = { action: "unregister", attribute_id: signal.name };
+		this.#events.push({ event: "update_attributes", payload });
+		this.register(signal);
 	}
 
 	/** Returns the type with which this message has declared a signal. */

@@ -171,10 +171,12 @@ export const typeNamed = cached(findAttributeType);
 
 const nameOf = cached((key): { plain: string; role: Role | undefined; isSecretText: boolean } => {
 	const plain = key.toLowerCase().replace(/[-_@ ]/g, "");
-	const role = SECRET.test(plain)
+	// Home Assistant appends `_str` to the name of a text.
+	const stem = key.endsWith("_str") ? plain.slice(0, -"str".length) : plain;
+	const role = SECRET.test(stem)
 		? "secret"
 		: (ROLES.get(plain) ?? (IDENTIFIER.test(key) ? "envelope" : undefined));
-	return { plain, role, isSecretText: SECRET_TEXT.test(plain) };
+	return { plain, role, isSecretText: SECRET_TEXT.test(stem) };
 });
 
 /** Returns a field name in lower case and without separators, so that `Device_ID` equals `deviceId`. */

@@ -38,6 +38,7 @@ export class SensorAdapter implements ChannelSocket {
 	readonly topic: ChannelSocket["topic"];
 	readonly connection: ConnectionInfo;
 	timeSource: TimeSource = "stream";
+	keepsTexts = false;
 	readonly #listener: AdapterListener;
 	#channel: Channel | null = null;
 	#closed = false;
@@ -100,11 +101,13 @@ export class SensorAdapter implements ChannelSocket {
 	async takeAll(
 		events: Iterable<Pick<Message, "event" | "payload">>,
 		timeSource: TimeSource,
+		keepsTexts = false,
 	): Promise<object> {
 		const refusals: unknown[] = [];
 		const replies: object[] = [];
 		const before = this.#channel!.duplicates ?? 0;
 		this.timeSource = timeSource;
+		this.keepsTexts = keepsTexts;
 		for (const event of events) {
 			await yieldIfBusy();
 			try {

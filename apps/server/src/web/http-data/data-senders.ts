@@ -99,7 +99,9 @@ export class DataSenders implements Worker {
 				limit: `${this.#context.rateLimit} requests per second`,
 				retry_after: 1,
 			});
-		const outcome = await deliver(readings, () => sender.line.takeAll(readings.events, readings.timeSource));
+		const outcome = await deliver(readings, () =>
+			sender.line.takeAll(readings.events, readings.timeSource, readings.keepsTexts),
+		);
 		return {
 			...outcome,
 			accepted: readings.count,

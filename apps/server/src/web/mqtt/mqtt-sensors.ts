@@ -105,7 +105,7 @@ export class MqttSensors {
 				sensor.hasOriginals ||= !isCopy;
 				if (!isRepeated)
 					await message.deliver(readings, () =>
-						sensor.line.takeAll(withoutRepetitions(sensor, events), timeSource),
+						sensor.line.takeAll(withoutRepetitions(sensor, events), timeSource, readings.keepsTexts),
 					);
 				else if (!this.#context.isBroker) for (const name of confirmed) sensor.line.repeat(name);
 				if (staysOffline) this.#setOnline(id, false);

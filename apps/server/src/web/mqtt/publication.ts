@@ -11,6 +11,7 @@ import {
 	roleOf,
 	senderKeys,
 	timesIn,
+	VENDORS,
 	type Vendor,
 	vendorOf,
 } from "@sensocto/formats/messages";
@@ -25,9 +26,11 @@ import {
 } from "@sensocto/protocol";
 import { unstorableText } from "../../infrastructure/database/storable-json.ts";
 import { DISCOVERY_TOPIC, type Entity, readDiscovery, withPlainStates } from "../payloads/discovery.ts";
+import { isLineProtocol, readLineProtocol } from "../payloads/line-protocol.ts";
 import { parseValue } from "../payloads/parse-text.ts";
 import { readPayload } from "../payloads/read-payload.ts";
 import { DEVICE_TOPICS, type DeviceTopic, ESPHOME_STATE } from "./device-topics.ts";
+import { type SeparateEntity, separateEntity } from "./entity-topics.ts";
 
 /** What an MQTT message says besides its readings. */
 export interface Publication {
@@ -43,6 +46,7 @@ export interface Publication {
 export interface Announced {
 	on(topic: string): readonly Entity[];
 	set(configTopic: string, entities: readonly Entity[]): boolean;
+	claim(signal: string, domain: string): boolean;
 	held(topic: string): string | undefined;
 	hold(topic: string, text: string): void;
 }
@@ -79,10 +83,14 @@ export function readPublication(
 	const entities = announced.on(topic);
 	const states = entities.filter(({ stateTopic }) => stateTopic === topic);
 	const plain = withPlainStates(value, normalised(states, message));
+	const entity = typeof value === "object" ? undefined : separateEntity(topic, message, announced);
+	if (entity !== undefined && ESPHOME_STATE.test(topic)) return readEntity(entity, plain, message, entities);
 	const publication =
 		readAvailability(topic, value, entities) ??
 		readDeviceTopic(topic, plain, message, entities) ??
 		readAnnounced(states, plain, message) ??
+		readTelegraf(topic, text, message) ??
+		(entity && readOtherEntity(entity, topic, text, message)) ??
 		readSelfDescribing(topic, text, value, message, isRetained);
 	if (publication === undefined || message.isGuessed) announced.hold(topic, text);
 	if (publication !== undefined) return publication;
@@ -119,7 +127,10 @@ function announce(topic: string, config: JsonRecord, message: Readings, announce
 		if (text !== undefined)
 			readAnnounced(states, withPlainStates(parseValue(text), normalised(states, message)), message);
 		const { sensor, signal: name } = ESPHOME_STATE.exec(stateTopic)?.groups ?? {};
-		if (name !== undefined) message.sensor(sensor!).register({ ...states[0]!.signal, name });
+		if (name === undefined) continue;
+		const entity = separateEntity(stateTopic, message, announced);
+		const target = entity === undefined ? message.sensor(sensor!) : message.device(entity.base, entity.path);
+		target.register({ ...states[0]!.signal, name });
 	}
 	// The other fields of a held message belong to other announcements.
 	message.unread.length = 0;
@@ -130,6 +141,40 @@ function sensorOn(topic: string): string | undefined {
 	const family = DEVICE_TOPICS.find(({ kind, pattern }) => kind === undefined && pattern.test(topic));
 	const { device, sensor } = family?.pattern.exec(topic)?.groups ?? {};
 	return device === undefined ? sensor : `${sensor}/${device}`;
+}
+
+function readEntity(
+	{ base, name, path }: SeparateEntity,
+	value: unknown,
+	message: Readings,
+	entities: readonly Entity[] = [],
+): Publication {
+	const sensor = message.device(base, path);
+	sensor.keepsTexts = true;
+	const vendor = withAnnounced({ vendor: VENDORS.esphome }, entities, name);
+	new JsonReader(message, { sensorId: sensor.id, vendor }).value(name, value);
+	return {};
+}
+
+/** Reads an entity of a domain that ESPHome lacks. A number that is guessed on any topic keeps the signal of that guess. */
+function readOtherEntity(
+	entity: SeparateEntity,
+	topic: string,
+	text: string,
+	message: Readings,
+): Publication {
+	const value = parseValue(text);
+	const hasSensor = message.known(`${entity.base}/${entity.path}`, entity.name) !== undefined;
+	if (!hasSensor && readOneValue(topic.split("/"), text, value, message)) return {};
+	message.isGuessed = true;
+	return readEntity(entity, value, message);
+}
+
+/** Reads Telegraf's MQTT output. Its series feed the same sensors as on the InfluxDB routes. */
+function readTelegraf(topic: string, text: string, message: Readings): Publication | undefined {
+	if (!topic.startsWith("telegraf/") || !isLineProtocol(text)) return undefined;
+	readLineProtocol(text, message, "");
+	return {};
 }
 
 function readDeviceTopic(
@@ -160,7 +205,11 @@ function readDeviceTopic(
 }
 
 /** A device's own announcement is more precise than the recipe of its family. */
-function withAnnounced({ vendor }: DeviceTopic, entities: readonly Entity[], name = ""): Vendor | undefined {
+function withAnnounced(
+	{ vendor }: Pick<DeviceTopic, "vendor">,
+	entities: readonly Entity[],
+	name = "",
+): Vendor | undefined {
 	if (vendor === undefined || entities.length === 0) return vendor;
 	const stated = entities.flatMap(({ keys, signal: { type, unit } }) =>
 		keys === undefined || unit === undefined ? [] : [[keys.join("_") || name, { type, unit }] as const],

@@ -27,6 +27,7 @@ export class Announcements {
 	readonly #byId = new Map<string, { row: AnnouncementsTable; entities: readonly Entity[] }>();
 	readonly #byOwner = new Map<string | null, Announced>();
 	readonly #held = new BoundedMap<string, { readonly text: string; readonly at: number }>(HELD.messages);
+	readonly #domains = new BoundedMap<string, string>(MAX_TOTAL);
 	readonly #onAnnounced: (owner: string | null, topic: string) => void;
 	#count = 0;
 	/** Called with the id of a row that a device has changed. */
@@ -69,6 +70,13 @@ export class Announcements {
 			),
 		);
 		return [...(own.byTopic.get(topic) ?? []), ...byFilter];
+	}
+
+	/** Returns whether a domain, such as `sensor` or `number`, is the first to feed a signal since the server started. */
+	claim(owner: string | null, signal: string, domain: string): boolean {
+		const key = hash("sha1", `${owner} ${signal}`);
+		if (!this.#domains.has(key)) this.#domains.set(key, domain);
+		return this.#domains.get(key) === domain;
 	}
 
 	/** Remembers an unread message, because a broker may deliver a retained value before its announcement. */

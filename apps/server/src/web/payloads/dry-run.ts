@@ -29,14 +29,20 @@ export class DryRun {
 	}
 
 	/** Reads an event. Returns the rejection of its invalid values, if it has any. */
-	take(event: SensorEvent, arrived: number, source: TimeSource): SensoctoError | undefined {
+	take(
+		event: SensorEvent,
+		arrived: number,
+		source: TimeSource,
+		keepsTexts = false,
+	): SensoctoError | undefined {
 		const update = readAttributeUpdate(event.payload);
 		if ("metadata" in update) {
 			this.#update(registerAgain(update.metadata, this.attributes.get(update.attributeId)).metadata);
 			return undefined;
 		}
+		if ("action" in update) this.attributes.delete(update.attributeId);
 		const rounds = (event.payload as JsonRecord).rounds === true;
-		const frame = new PendingFrame(measurementsOf(event, arrived), { count: 1, rounds });
+		const frame = new PendingFrame(measurementsOf(event, arrived), { count: 1, keepsTexts, rounds });
 		Array.from(frame.read(new AttributeStore(), [...this.attributes.values()]));
 		const isUntimed = event.event === "data" && !("timestamp" in (event.payload as JsonRecord));
 		const placed = this.#times.assign(frame, arrived, isUntimed ? null : source);

@@ -1,13 +1,19 @@
+import { hash } from "node:crypto";
 import type { Readings } from "@sensocto/formats/messages";
 import {
 	addPoint,
 	checkLines,
+	EntityLines,
 	Flattener,
+	isEntityLine,
+	MAX_LINE,
 	PAYLOAD_LIMITS,
+	type Point,
 	parseLine,
 	unreadable,
+	withoutSecrets,
 } from "@sensocto/formats/messages";
-import { describeReceived, roundedTimestamp } from "@sensocto/protocol";
+import { describeReceived, LIMITS, roundedTimestamp } from "@sensocto/protocol";
 import { CompiledLines } from "./compiled-lines.ts";
 import type { Content } from "./unpack.ts";
 
@@ -15,6 +21,11 @@ import type { Content } from "./unpack.ts";
 export const PRECISIONS = { n: 1e-6, ns: 1e-6, u: 1e-3, us: 1e-3, ms: 1, s: 1e3, m: 6e4, h: 3.6e6 } as const;
 
 const NEWLINE = 10;
+const QUOTE = 34;
+const BACKSLASH = 92;
+
+/** Length to which the id of a series is shortened, in bytes. It leaves room for a hash and for a user's suffix. */
+const SHORT_ID_BYTES = 180;
 
 /** Reading has stopped because it would take too long. */
 export class OverBudget extends Error {}
@@ -49,7 +60,10 @@ export function readLineProtocol(
 	const timeOf = (timestamp: number | undefined): number | undefined =>
 		timestamp !== undefined && unitMs ? roundedTimestamp(timestamp * unitMs) : timestamp;
 	const compiled = new CompiledLines(bytes, timeOf);
+	const entities = new EntityLines(message, flattener);
 	let cost = 0;
+	/** The end of the last search for a closing quote. Searching no byte twice keeps the work linear. */
+	let searched = 0;
 	for (let index = 0, end = -1; end < bytes.length; index++) {
 		const start = end + 1;
 		const added = compiled.read(start);
@@ -60,19 +74,53 @@ export function readLineProtocol(
 		if (added > 0) continue;
 		const line = (exactLines?.[index] ?? bytes.toString("utf8", start, end)).trim();
 		if (line === "" || line.startsWith("#")) continue;
-		const point = parseLine(line);
+		let point = parseLine(line);
+		if (point === undefined && end >= searched && line.includes('="')) {
+			searched = endOfTexts(bytes, bytes.indexOf('="', start));
+			cost += searched - end;
+			const lines = bytes.toString("utf8", start, searched).split("\n");
+			point = parseLine((exactLines?.slice(index, index + lines.length) ?? lines).join("\n").trim());
+			if (point !== undefined) {
+				end = searched;
+				index += lines.length - 1;
+			}
+		}
 		if (point === undefined) {
 			message.problem ??= unreadable(
 				`invalid InfluxDB line protocol in line ${index + 1}: ${describeReceived(line)}`,
 			);
 			continue;
 		}
-		const sensor = message.sensor(sensorId || point.series.join("/"));
+		const sensor = message.sensor(sensorId || seriesId(point, message));
+		sensor.keepsTexts = true;
 		sensor.keepsTimes = true;
 		sensor.hasPoints = true;
 		const scope = flattener.scope(sensor, { parent: undefined, key: index });
 		const named = sensorId === "" ? { ...point, series: [] } : point;
-		const signals = addPoint(named, flattener, { ...scope, time: timeOf(point.timestamp) });
-		compiled.add(line, sensor, signals);
+		const dated = { ...scope, time: timeOf(point.timestamp) };
+		const isEntity = sensorId === "" && isEntityLine(point);
+		const signals = isEntity ? entities.add(point, dated) : addPoint(named, flattener, dated);
+		if (point.fields.every(([, value]) => typeof value !== "string")) compiled.add(line, sensor, signals);
 	}
+}
+
+/** Returns the position of the first line break outside quotes, or of one beyond the longest line. */
+function endOfTexts(bytes: Buffer, from: number): number {
+	let isQuoted = false;
+	for (let at = from; at < bytes.length; at++) {
+		if (bytes[at] === BACKSLASH) at++;
+		else if (bytes[at] === QUOTE) isQuoted = !isQuoted;
+		else if (bytes[at] === NEWLINE && (!isQuoted || at - from > MAX_LINE)) return at;
+	}
+	return bytes.length;
+}
+
+/** Returns the id of a series' sensor. If it would be too long or reveal a secret, a hash replaces that part. */
+function seriesId({ series }: Point, message: Readings): string {
+	const id = series.join("/");
+	const shown = withoutSecrets(id);
+	const fits = Buffer.byteLength(id) <= LIMITS.idBytes;
+	if (fits && (shown === id || !message.setupOf(id).isNew)) return id;
+	const { read } = new TextEncoder().encodeInto(shown, new Uint8Array(SHORT_ID_BYTES));
+	return `${shown.slice(0, read)}-${hash("sha256", id).slice(0, 16)}`;
 }

@@ -63,7 +63,7 @@ export type Format =
 
 /** One sensor's part of a message. */
 export interface SensorPart<Events = Iterable<SensorEvent>>
-	extends Pick<SensorReadings, "addition" | "misfits" | "count" | "gateway" | "id" | "name"> {
+	extends Pick<SensorReadings, "addition" | "misfits" | "count" | "gateway" | "id" | "keepsTexts" | "name"> {
 	readonly timeSource: TimeSource;
 	readonly isRepeated: boolean;
 	/** The signals that a repetition confirms. A value with a time says nothing about the present. */
@@ -121,6 +121,7 @@ function read(
 			gateway,
 			id,
 			isRepeated,
+			keepsTexts: sensor.keepsTexts,
 			name,
 			timeSource: timeSourceOf(sensor, checksumOf),
 			events: sensor.events(),
@@ -162,14 +163,14 @@ interface Job {
 }
 
 /** An attribute's type is passed by name, because types are compared by identity. */
+type PassedAttribute = (Omit<KnownAttribute, "type"> & { type: string }) | undefined;
+
 type JobCalls = {
-	readonly known: (
-		sensorId: string,
-		name: string,
-	) => (Omit<KnownAttribute, "type"> & { type: string }) | undefined;
+	readonly known: (sensorId: string, name: string) => PassedAttribute;
 	readonly unrecognised: (message: Unrecognised) => void;
 	readonly offsetOf: OffsetOf;
-	readonly setupOf: SetupOf;
+	/** Also returns the signal `value`, which saves a second call for each entity of Home Assistant. */
+	readonly setupOf: (sensorId: string) => { setup: SensorSetup; value: PassedAttribute };
 } & { readonly [Call in keyof Announced]: Announced[Call] };
 
 const TYPES = new Map([...CATALOGUE, NUMERIC, OTHER_NUMBER, STRUCTURED].map((type) => [type.type, type]));
@@ -180,13 +181,18 @@ function readInThread(
 	calls: Blocking<JobCalls>,
 ): ReadMessage<Uint8Array<ArrayBuffer>[]> {
 	const cache = new Map<string, Map<string, KnownAttribute | undefined>>();
-	const known: KnownAttributes = (sensorId, name) => {
+	const remember = (sensorId: string, name: string, found: PassedAttribute): void => {
 		const attributes = cache.get(sensorId) ?? cache.set(sensorId, new Map()).get(sensorId)!;
-		if (!attributes.has(name)) {
-			const found = calls.known(sensorId, name);
-			attributes.set(name, found && { ...found, type: TYPES.get(found.type)! });
-		}
-		return attributes.get(name);
+		attributes.set(name, found && { ...found, type: TYPES.get(found.type)! });
+	};
+	const known: KnownAttributes = (sensorId, name) => {
+		if (!cache.get(sensorId)?.has(name)) remember(sensorId, name, calls.known(sensorId, name));
+		return cache.get(sensorId)!.get(name);
+	};
+	const setupOf: SetupOf = (sensorId) => {
+		const { setup, value } = calls.setupOf(sensorId);
+		if (value !== undefined) remember(sensorId, "value", value);
+		return setup;
 	};
 	const unrecognised = new UnrecognisedMessages();
 	const context = {
@@ -209,7 +215,7 @@ function readInThread(
 	try {
 		const incoming = {
 			sender: OPEN,
-			setupOf: calls.setupOf,
+			setupOf,
 			topic,
 			payload: typeof payload === "string" ? payload : Buffer.from(payload),
 		};
@@ -295,6 +301,7 @@ export class MessageReader {
 			announced: {
 				on: (each) => announcements.on(owner, each),
 				set: (each, entities) => announcements.set(owner, each, entities),
+				claim: (signal, domain) => announcements.claim(owner, signal, domain),
 				held: (each) => announcements.held(owner, each, clock.now()),
 				hold: (each, text) => announcements.hold(owner, each, text, clock.now()),
 			},
@@ -325,6 +332,7 @@ export class MessageReader {
 			announced: {
 				on: (each) => announcements.on(owner, each),
 				set: () => false,
+				claim: () => true,
 				held: () => undefined,
 				hold: () => {},
 			},
@@ -359,7 +367,10 @@ export class MessageReader {
 		const calls: JobCalls = {
 			...announced,
 			offsetOf,
-			setupOf,
+			setupOf: (sensorId) => {
+				const setup = setupOf(sensorId);
+				return { setup, value: setup.recipe.columns?.value && calls.known(sensorId, "value") };
+			},
 			known: (sensorId, name) => {
 				const found = stored(sensorId, name) ?? declared?.(sensorId, name);
 				return found && { ...found, type: found.type.type };

@@ -107,7 +107,7 @@ export async function previewRecipe(
 			for (const event of part.events) {
 				await yieldIfBusy();
 				const run = getOrInsert(runs, part.id, () => new DryRun([], new PreviewTimes()));
-				const problem = run.take(event, at, part.timeSource);
+				const problem = run.take(event, at, part.timeSource, part.keepsTexts);
 				if (problem !== undefined) misfits.add({ field: null, problem }, at);
 			}
 		}

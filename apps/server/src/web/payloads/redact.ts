@@ -1,4 +1,4 @@
-import { isSecret } from "@sensocto/formats/messages";
+import { isSecret, withoutSecrets } from "@sensocto/formats/messages";
 import { isRecord } from "@sensocto/protocol";
 import { parseDocument } from "./parse-text.ts";
 
@@ -26,7 +26,7 @@ function mentionsSecret(text: string): boolean {
 }
 
 /** The extent of a secret in unparsed text is unknown, so all of the text is hidden. */
-const redactText = (text: string): string => (mentionsSecret(text) ? HIDDEN : text);
+const redactText = (text: string): string => (mentionsSecret(text) ? HIDDEN : withoutSecrets(text));
 
 function redactValue(value: unknown): unknown {
 	if (typeof value === "string") return redactText(value);

@@ -15,18 +15,24 @@ import Problem from "../../ui/problem.svelte";
 import PeriodBars from "./period-bars.svelte";
 import PeriodTable from "./period-table.svelte";
 import StatisticsChoices from "./statistics-choices.svelte";
-import { statisticsQuery } from "./statistics-query.ts";
+import { statisticsQuery, withStatedMeter } from "./statistics-query.ts";
 import { columnOf, type Measure, rowsOf } from "./statistics-rows.ts";
 
-const { sensorId, attribute }: { sensorId: string; attribute: AttributeSummary } = $props();
+interface Props {
+	sensorId: string;
+	attribute: AttributeSummary;
+	/** All signals of the sensor. */
+	signals: readonly AttributeSummary[];
+}
+
+const { sensorId, attribute, signals }: Props = $props();
 
 /** The measures that the table shows together. */
 const LEVELS: readonly Measure[] = ["mean", "min", "max"];
 const MEASURES: readonly Measure[] = [...LEVELS, "sum", "integral"];
 
-const query = $derived(
-	statisticsQuery(router.query, attribute.last_value?.timestamp ?? Date.now(), localZone()),
-);
+const choices = $derived(withStatedMeter(router.query, attribute.attribute_id, signals));
+const query = $derived(statisticsQuery(choices, attribute.last_value?.timestamp ?? Date.now(), localZone()));
 const path = $derived(
 	`/api/sensors/${encodeURIComponent(sensorId)}/attributes/${encodeURIComponent(attribute.attribute_id)}/statistics?${query}`,
 );

@@ -26,7 +26,7 @@ $effect(() => stored.ask(id));
 
 <div class="page vstack max-w-240 gap-4">
 	{#if attribute}
-		<SignalStatistics sensorId={id} {attribute} />
+		<SignalStatistics sensorId={id} {attribute} signals={sensor?.attributes ?? []} />
 	{:else if sensor === undefined}
 		<Loading />
 	{:else}

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { statisticsQuery } from "./statistics-query.ts";
+import { statisticsQuery, withStatedMeter } from "./statistics-query.ts";
 
 const LAST_MS = Date.parse("2024-03-30T23:30Z");
 
@@ -11,4 +11,14 @@ it.each([
 ])("completes the query %j", (search, expected) => {
 	const query = statisticsQuery(new URLSearchParams(search), LAST_MS, "Europe/Berlin");
 	expect(Object.fromEntries(query)).toMatchObject(expected);
+});
+
+it.each([
+	["total_increasing", "", "resetting"],
+	["total", "", "lifetime"],
+	["measurement", "", null],
+	["total", "show=mean", null],
+])("reads an entity of the state class %s, with the query %j, as the meter %s", (payload, query, meter) => {
+	const signals = [{ attribute_id: "state_class_str", last_value: { payload } }] as never;
+	expect(withStatedMeter(new URLSearchParams(query), "value", signals).get("meter")).toBe(meter);
 });

@@ -1,4 +1,4 @@
-import { DAY_MS } from "@sensocto/protocol";
+import { type AttributeSummary, DAY_MS } from "@sensocto/protocol";
 
 /** The choices in the page's URL that the API takes under the same name. */
 const PARAMETERS = ["from", "to", "field", "meter", "max_gap_s"];
@@ -17,6 +17,21 @@ export function statisticsQuery(page: URLSearchParams, lastMs: number, localZone
 	const query = new URLSearchParams({ every, zone, from: dateText(firstDay(every, to)), to: dateText(to) });
 	for (const [name, value] of page) if (PARAMETERS.includes(name)) query.set(name, value);
 	return query;
+}
+
+/** Adds the kind of meter that a Home Assistant entity states to the page's query, unless the user has chosen a value. */
+export function withStatedMeter(
+	page: URLSearchParams,
+	attributeId: string,
+	signals: readonly AttributeSummary[],
+): URLSearchParams {
+	const stated = (id: string): unknown =>
+		signals.find((each) => each.attribute_id === id)?.last_value?.payload;
+	const stateClass = String(stated("state_class_str"));
+	if (attributeId !== "value" || !stateClass.startsWith("total")) return page;
+	if (page.has("meter") || page.has("show")) return page;
+	const resets = stateClass === "total_increasing" || stated("last_reset_str") !== undefined;
+	return new URLSearchParams([...page, ["meter", resets ? "resetting" : "lifetime"]]);
 }
 
 function firstDay(every: string, to: number): number {

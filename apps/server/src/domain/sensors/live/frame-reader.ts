@@ -111,6 +111,7 @@ export class FrameReader {
 	readonly #past: PastAttributes;
 	readonly #measurements: readonly Measurement[];
 	readonly #defaultsOf: DefaultsOf;
+	readonly #keepsTexts: boolean;
 	readonly #targets = new Map<string, Target>();
 	/** The sum of the samples' `extraWork`, and the like for rejected values. */
 	#extraWork = 0;
@@ -120,7 +121,9 @@ export class FrameReader {
 		past: PastAttributes,
 		measurements: readonly Measurement[],
 		defaultsOf: DefaultsOf = () => undefined,
+		keepsTexts = false,
 	) {
+		this.#keepsTexts = keepsTexts;
 		this.#defaultsOf = defaultsOf;
 		this.#store = store;
 		this.#past = past;
@@ -209,6 +212,7 @@ export class FrameReader {
 		let sample = target.reader.sample(payload, event);
 		if (sample === undefined && this.#changeType(target, payload))
 			sample = target.reader.sample(payload, event);
+		if (sample === undefined && this.#takeText(target, given)) sample = target.reader.unknown();
 		const members = target.type.shape === "structured" ? countWellFormed(sample) : 0;
 		const isIllFormed = members === undefined;
 		const extraWork = Math.floor((members ?? 0) / MEMBERS_PER_SAMPLE);
@@ -225,6 +229,20 @@ export class FrameReader {
 			sample = target.reader.unknown();
 		} else if (!isUnknown(sample)) target.values++;
 		this.#push(target, { attributeId: target.id, time, sample, gapMs: NO_NEXT, stepMs, extraWork });
+	}
+
+	/** Stores a text beside the numeric attribute that cannot hold it. Returns false if it must be rejected. */
+	#takeText(from: Target, given: ReceivedValue): boolean {
+		if (!this.#keepsTexts || typeof given.payload !== "string") return false;
+		const { id } = readAttributeName(`${from.id}_as_text`)!;
+		const isNew = !this.#targets.has(id) && this.#store.get(id) === undefined;
+		if (isNew && this.#store.size + this.fresh >= LIMITS.attributesPerSensor) return false;
+		// A word as the first value makes a new attribute structured.
+		const first = { attribute_id: id, payload: "text", timestamp: given.time };
+		const target = this.#targets.get(id) ?? this.#createTarget(first);
+		if (target.type !== STRUCTURED) return false;
+		this.#value(target, given);
+		return true;
 	}
 
 	#push(target: Target, sample: ReadSample): void {

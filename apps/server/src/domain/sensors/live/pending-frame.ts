@@ -31,6 +31,8 @@ export interface FrameOptions {
 	readonly ids?: Map<string, string>;
 	/** Whether its timestamps are to be rounded although they are in ms. */
 	readonly rounds?: boolean;
+	/** Whether a text that its attribute cannot hold goes to the attribute `<id>_as_text`, instead of being rejected. */
+	readonly keepsTexts?: boolean;
 }
 
 /** The reason why measurements were rejected. */
@@ -95,7 +97,7 @@ export class PendingFrame {
 			const measurement = this.#validate(value, index);
 			if (this.#options.isLarge && typeof measurement?.payload !== "number") yield;
 		}
-		const reader = new FrameReader(store, past, this.#measurements, defaultsOf);
+		const reader = new FrameReader(store, past, this.#measurements, defaultsOf, this.#options.keepsTexts);
 		yield* reader.read();
 		const count = store.size + reader.fresh;
 		if (count > LIMITS.attributesPerSensor) return { code: "too_many_attributes", details: { count } };

@@ -86,17 +86,20 @@ export class TestDevice {
 		return JSON.parse(JSON.stringify(signals));
 	}
 
-	/** Publishes on an MQTT topic, or posts to the sensor whose id follows a leading slash. */
+	/** Publishes on an MQTT topic, or posts to `/write` or to the sensor whose id follows a leading slash. */
 	async send(topic: string, body: string | object): Promise<void> {
 		const payload = typeof body === "string" || Buffer.isBuffer(body) ? body : JSON.stringify(body);
-		const format: Format = topic.startsWith("/")
+		const other: Format = topic.startsWith("/")
 			? { kind: "any", sensorId: topic.slice(1) }
 			: { kind: "mqtt", retain: false, mayRepeat: false };
+		const format: Format = topic === "/write" ? { kind: "lines", precision: undefined } : other;
 		try {
 			const { deliver, sensors } = await this.#reader.read({ sender: OPEN, topic, payload }, format);
 			for (const part of sensors)
 				await deliver(part, async () =>
-					[...part.events].map((event) => this.#run(part.id).take(event, NOW, part.timeSource)),
+					[...part.events].map((event) =>
+						this.#run(part.id).take(event, NOW, part.timeSource, part.keepsTexts),
+					),
 				);
 		} catch (error) {
 			if (!(error instanceof SensoctoError)) throw error;

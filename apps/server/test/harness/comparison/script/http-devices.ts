@@ -290,4 +290,21 @@ async function lineProtocol(server: ComparedServer): Promise<void> {
 		for (const request of requests) await client.post("/write", request);
 		await client.samples(name);
 	}
+
+	for (const [sensorId, line] of Object.entries(HOUSE)) {
+		const client = server.client(`house, ${sensorId.split("/").at(-1)}`);
+		await client.post("/write", `${line} ${past}000000`);
+		await client.sensor(sensorId);
+	}
 }
+
+/** Lines of Home Assistant and Telegraf, by the ID of their sensor. */
+const HOUSE = {
+	"kWh/sensor/dryer": 'kWh,domain=sensor,entity_id=dryer friendly_name_str="Dryer",value=431.25',
+	"climate.den/climate/den":
+		'climate.den,domain=climate,entity_id=den temperature=21.5,temperature_unit_str="°C"',
+	"climate.hall/climate/hall":
+		'climate.hall,domain=climate,entity_id=hall temperature=68,temperature_unit_str="°F"',
+	"switch.pump/switch/pump": 'switch.pump,domain=switch,entity_id=pump state="on",value=1',
+	"system/pi": 'system,host=pi load1=0.5,uptime=86400i,uptime_format="1 day,  0:00",quoted="21.5"',
+};

@@ -36,6 +36,11 @@ function messagesAt(now: number, past: number): Record<string, Message[]> {
 			["zigbee2mqtt/door", { contact: false, battery: 97, linkquality: 116 }],
 		],
 		loft: [["loft/sensor/temperature/state", "19.5"]],
+		cottage: [
+			["cottage/sensor/boiler/state", "48.5"],
+			["cottage/switch/pump/state", "on"],
+		],
+		"cottage/input_number": [["cottage/input_number/limit/state", "2.5"]],
 		"shellyplus1pm-a8": [
 			[
 				"shellyplus1pm-a8/events/rpc",

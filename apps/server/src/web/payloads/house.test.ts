@@ -1,0 +1,123 @@
+import { describe, expect, it } from "vitest";
+import { TestDevice } from "./testing/test-device.ts";
+
+const TAGS = "domain=climate,entity_id=x";
+const OLD = { version: 1, rules: "1.4", columns: { temperature: {}, value: {} } } as const;
+
+/** Returns each signal other than a description as `id unit values`. */
+async function written(requests: string[], device = new TestDevice()): Promise<string[]> {
+	for (const request of requests) await device.send("/write", request);
+	const signals = device.signals.filter(([, id]) => !id.endsWith("_str"));
+	return signals.map(([, id, , unit, values]) => `${id} ${unit} ${values.map(String)}`);
+}
+
+describe("the lines of Home Assistant", () => {
+	it.each([
+		["kWh", "value=4", ["value kWh 4"]],
+		["°F", "value=72", ["value °F 72"]],
+		["MB", "value=4", ["value MB 4"]],
+		["EUR\\ /\\ kWh", "value=4", ["value EUR / kWh 4"]],
+		["state", "value=4", ["value null 4"]],
+		["climate.x", "value=4", ["value null 4"]],
+		["climate.x", 'unit_of_measurement_str="W",value=4', ["value W 4"]],
+		["climate.x", 'state="10 min",temperature=21', ["state null 10 min", "temperature null 21"]],
+		["climate.x", 'current_temperature=66,temperature_unit_str="°F"', ["current_temperature °F 66"]],
+		["climate.x", 'wind_speed=9,wind_speed_unit_str="km/h"', ["wind_speed km/h 9"]],
+	])("reads %s with %s", async (measurement, fields, signals) => {
+		expect(await written([`${measurement},${TAGS} ${fields}`])).toEqual(signals);
+	});
+
+	const thermostat = (value, unit) => `a.x,${TAGS} temperature=${value},temperature_unit_str="${unit}"`;
+
+	it("converts values after the entity's unit has changed", async () => {
+		const lines = [thermostat(21, "°C"), thermostat(68, "°F"), thermostat(77, "°F")];
+		expect(await written(lines)).toEqual(["temperature °C 21,20,25"]);
+	});
+
+	it("corrects a unit that an earlier release has assumed, and reports that once", async () => {
+		const device = new TestDevice({ recipe: OLD }, [["a.x/climate/x", "temperature", "temperature", "°C"]]);
+		expect(await written([thermostat(68, "°F"), thermostat(70, "°F")], device)).toEqual([
+			"temperature °F 68,70",
+		]);
+		expect(device.misfits).toEqual([expect.stringContaining("was labelled °C")]);
+	});
+
+	it.each([
+		[{ recipe: OLD }, "value kWh 4"],
+		[{ recipe: OLD, given: new Map([["value", { unit: "Wh" }]]) }, "value null 4"],
+		[{ recipe: { ...OLD, columns: { value: { factor: 1_000 } } } }, "value null 4000"],
+	])("adds a missing unit, unless the owner has decided it: %#", async (setup, signal) => {
+		const device = new TestDevice(setup, [["kWh/climate/x", "value", "numeric", null]]);
+		expect(await written([`kWh,${TAGS} value=4`], device)).toEqual([signal]);
+	});
+});
+
+describe("line protocol", () => {
+	it.each([
+		'm a=1,access_token=4711,access_token_str="a4711"',
+		'm picture=4711,picture_str="/api/image?size=2&token=a4711"',
+		'm url="/media/a.mp3?authSig=a4711"',
+		'm url="rtsp://admin:a4711@camera/1"',
+		`m data_str="{'api_key': 'a4711', 'url': '/a?token=a4711'}"`,
+		"m,url=http://a/b?token\\=a4711 a=1",
+	])("stores no secret of %s", async (line) => {
+		const device = new TestDevice();
+		await device.send("/write", line);
+		expect(device.signals).toHaveLength(1);
+		expect(JSON.stringify(device.signals)).not.toContain("4711");
+	});
+
+	it("stores a text that follows one that looked like a number", async () => {
+		expect(await written(['m v="1.2"', 'm v="1.2.3"', 'm v="2"'])).toEqual([
+			"v null 1.2,null,2",
+			"v_as_text null 1.2.3",
+		]);
+	});
+
+	it("reads line breaks in a text, and loses no line after an open quote", async () => {
+		expect(await written(['m t="a \n\n# \\"\nm b=1",c=2\nm u="open\nm d=3\nm e="x"'])).toEqual([
+			't null a \n\n# "\nm b=1',
+			"c null 2",
+			"d null 3",
+			"e null x",
+		]);
+	});
+
+	it("keeps series apart whose long tags differ only at the end", async () => {
+		const device = new TestDevice();
+		await written(
+			[1, 2].map((n) => `m,label=${"ä".repeat(300)}${n} a=${n}`),
+			device,
+		);
+		expect(device.signals.map(([id]) => Buffer.byteLength(id))).toEqual([197, 197]);
+	});
+});
+
+describe("MQTT", () => {
+	async function published(topics: string[], device = new TestDevice()): Promise<string[]> {
+		for (const [n, topic] of topics.entries()) await device.send(`${topic}/state`, String(n));
+		return device.signals.map(([sensor, id, , , values]) => `${sensor} ${id} ${values}`);
+	}
+
+	it("gives each new entity of a house a sensor, and continues its existing signals", async () => {
+		const device = new TestDevice(undefined, [["ha", "old", "numeric", null]]);
+		expect(await published(["ha/sensor/old", "ha/sensor/new", "ha/counter/new"], device)).toEqual([
+			"ha old 0",
+			"ha/sensor/new new 1",
+			"ha/counter/new new 2",
+		]);
+	});
+
+	it("separates entities with one name, and those beyond the limit of a sensor", async () => {
+		const further = Array.from({ length: 300 }, (_, n) => `x/sensor/p${n}`);
+		const signals = await published(["x/sensor/a", "x/number/a", "x/sensor/a", ...further]);
+		expect(signals).toEqual(expect.arrayContaining(["x a 0,2", "x/number/a a 1", "x/sensor/p299 p299 302"]));
+		expect(signals).toHaveLength(302);
+	});
+
+	it("reads each series on Telegraf's topic", async () => {
+		const device = new TestDevice();
+		await device.send("telegraf/pi/cpu", "cpu,cpu=cpu0,host=pi idle=9\ncpu,cpu=cpu1,host=pi idle=8\n");
+		expect(device.signals.map(([sensor]) => sensor)).toEqual(["cpu/cpu0/pi", "cpu/cpu1/pi"]);
+	});
+});

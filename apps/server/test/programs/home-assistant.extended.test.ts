@@ -1,0 +1,160 @@
+import { appendFileSync, rmSync } from "node:fs";
+import { HOUR_MS } from "@sensocto/protocol";
+import { findProgram, freePort, type LaunchedProcess, launchProcess } from "@sensocto/testkit";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { LoopbackNetwork } from "../../src/storage/iroh/testing/loopback-network.ts";
+import { Caller } from "../harness/access-fixture.ts";
+import { SERVER_COMMAND, TestServer, temporaryDirectory } from "../launch-server.ts";
+import { HomeAssistant } from "./home-assistant.ts";
+import { describeWith, installedPath } from "./installed-programs.ts";
+
+const PYTHON = installedPath("home-assistant/bin/python");
+const WITHIN = { timeout: 60_000, interval: 500 };
+const STATE_STREAM =
+	"mqtt_statestream:\n  base_topic: statestream\n  include:\n    entity_globs: ['*.boiler']\n";
+
+describeWith(PYTHON, "Home Assistant", () => {
+	let network: LoopbackNetwork;
+	let folder: string;
+	let broker: LaunchedProcess;
+	let server: TestServer;
+	let home: HomeAssistant;
+
+	async function startBroker(): Promise<void> {
+		broker = await launchProcess(...network.command(findProgram("mosquitto")!));
+		await broker.waitForOutput(/running/, WITHIN.timeout);
+	}
+
+	async function startServer(port: number): Promise<void> {
+		const settings = {
+			PORT: String(port),
+			MQTT_BROKER_URL: "mqtt://127.0.0.1",
+			MQTT_BROKER_PUBLISH: "+/leak,utility,tariff,outlook",
+			...(server && { DATA_DIR: server.dataDir }),
+		};
+		server = await TestServer.launch(settings, network.command(SERVER_COMMAND[0], ...SERVER_COMMAND[1]));
+	}
+
+	const request = (method: string, route: string, body?: unknown) =>
+		new Caller(server, "").ok(method, route, body);
+	const send = (id: string, values: object) => request("POST", `/api/sensors/${id}/data`, values);
+	const shows = (entity: string, state: string | undefined) =>
+		expect
+			.poll(async () => (await home.call(`states/${entity}`)).state, { ...WITHIN, message: entity })
+			.toBe(state);
+	const stores = (id: string, signal: string, history: object) =>
+		expect.poll(() => server.history(id, signal), WITHIN).toMatchObject(history);
+
+	beforeAll(async () => {
+		network = await LoopbackNetwork.open();
+		folder = temporaryDirectory();
+		const ports = [await freePort(), await freePort()];
+		for (const port of ports) await network.forward(port);
+		home = new HomeAssistant(PYTHON, network, folder, ports[0]!);
+		await Promise.all([startBroker(), startServer(ports[1]!), home.start()]);
+		await send("cellar", { leak: false });
+		const other_settings = { set_client_cert: false, set_ca_cert: "off" };
+		await home.add("mqtt", { broker: "127.0.0.1", port: 1883, other_settings });
+		await home.add(
+			"influxdb",
+			{ next_step_id: "configure_v1" },
+			{ url: server.url, verify_ssl: false, database: "home" },
+		);
+	}, 400_000);
+
+	afterAll(async () => {
+		await home?.stop();
+		await Promise.all([server?.stop(), broker?.stop()]);
+		await network.close();
+		rmSync(folder, { recursive: true });
+	}, 120_000);
+
+	it("sends its entities with their names and units", async () => {
+		await home.call("states/sensor.plug", {
+			state: 431.25,
+			attributes: { friendly_name: "Dryer", unit_of_measurement: "kWh" },
+		});
+		await home.call("states/climate.hall", {
+			state: "heat",
+			attributes: { temperature: 72, temperature_unit: "°F" },
+		});
+		for (const state of ["10 min", "Never"]) await home.call("states/select.timer", { state });
+		await stores("kWh/sensor/plug", "value", { unit: "kWh", v: [431.25] });
+		await stores("climate.hall/climate/hall", "temperature", { unit: "°F", v: [72] });
+		await stores("select.timer/select/timer", "state", { v: ["10 min", "Never"] });
+		expect((await server.sensor("kWh/sensor/plug"))?.sensor_name).toBe("Dryer");
+	});
+
+	it("shows meters, texts and the present value of a forecast", async () => {
+		const units = { gas_used: "m3", water: "l", energy: "kwh", oil_used: "l", price: "EUR / kWh" };
+		for (const [id, unit] of Object.entries(units)) await send("utility", { [id]: { value: 5, unit } });
+		await send("utility", { note: "x".repeat(300) });
+		const rows = [-1.5, -0.5, 0.5, 1.5].map((hours, level) => ({
+			level,
+			time: Date.now() + hours * HOUR_MS,
+		}));
+		await request(
+			"POST",
+			"/write",
+			rows.map(({ level, time }) => `tariff level=${level} ${time}`).join("\n"),
+		);
+		await send("outlook", rows);
+		for (const id of Object.keys(units)) await shows(`sensor.utility_${id}`, "5");
+		expect((await home.call("states/sensor.utility_energy")).attributes.state_class).toBe("total_increasing");
+		await shows("sensor.utility_note", "x".repeat(255));
+		await shows("sensor.tariff_level", "1");
+		await shows("sensor.outlook_level", "1");
+	});
+
+	it("keeps a measurement available when its tenth sample changes the announcement", async () => {
+		for (let count = 1; count <= 11; count++) {
+			await send("utility", { count });
+			await shows("sensor.utility_count", String(count));
+		}
+	});
+
+	it("shows a leak that began while the broker was down, although the server has restarted since", async () => {
+		await shows("binary_sensor.cellar_leak", "off");
+		await broker.stop();
+		await send("cellar", { leak: true });
+		await shows("binary_sensor.cellar_leak", "unavailable");
+		await server.process.stop(WITHIN.timeout);
+		await startServer(server.port);
+		await startBroker();
+		await shows("binary_sensor.cellar_leak", "on");
+	});
+
+	it("shows the present states after its own restart", async () => {
+		await home.stop();
+		await send("cellar", { leak: false });
+		appendFileSync(`${folder}/configuration.yaml`, STATE_STREAM);
+		await home.start();
+		await shows("binary_sensor.cellar_leak", "off");
+		await shows("sensor.utility_water", "5");
+		await shows("sensor.tariff_level", "1");
+	});
+
+	it("streams the states of two entities with one name into separate signals", async () => {
+		await home.call("states/sensor.boiler", { state: 48.5 });
+		await home.call("states/number.boiler", { state: 60 });
+		await stores("statestream/sensor/boiler", "boiler", { v: [48.5] });
+		await stores("statestream/number/boiler", "boiler", { v: [60] });
+	});
+
+	it("no longer shows what was deleted", async () => {
+		await request("DELETE", `/api/sensors/utility/samples?attribute=water&from=1&to=${Date.now()}`);
+		await shows("sensor.utility_water", "unavailable");
+		await request("DELETE", "/api/sensors/cellar");
+		await shows("binary_sensor.cellar_leak", undefined);
+	});
+
+	it("logs no warning about the server", () => {
+		const warnings = home.log.match(
+			/(?:WARNING|ERROR) .*\[\S*(?:mqtt|sensor|influxdb|template|entity|core)\S*\].*/g,
+		);
+		// The test itself has stopped the broker and the server.
+		expect(
+			(warnings ?? []).filter((line) => !/MQTT server|Cannot connect to InfluxDB|Resumed, lost/.test(line)),
+		).toEqual([]);
+	});
+});
