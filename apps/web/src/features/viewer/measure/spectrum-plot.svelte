@@ -1,6 +1,5 @@
 <script lang="ts">
 import type { Snippet } from "svelte";
-import { duration } from "../../../text/duration.ts";
 import { significantText } from "../../../text/number-text.ts";
 
 interface Props {
@@ -63,7 +62,7 @@ function point({ offsetX }: PointerEvent): void {
 
 <div class="min-w-0" bind:clientWidth={width}>
 	<div class="font-semibold" data-testid="spectrum-peak">
-		Peak at {significantText(peakHz, 5)} Hz (period {duration(1_000 / peakHz)})
+		Peak at {significantText(peakHz, 5)} Hz (± {significantText(stepHz / 2, 2)})
 	</div>
 	<p data-testid="spectrum-readout">{readout}</p>
 	<input
