@@ -286,3 +286,24 @@ it("remembers a guest's name, rooms and sensors after a crash", async () => {
 	expect((await guest.ok("GET", room.path)).room.my_role).toBe("member");
 	expect((await guest.ok("GET", "/api/me/data")).sensors).toMatchObject([{ sensor_id: sensor }]);
 });
+
+it("leaves the expiry of a sign-in to the server, and renews its cookie", async () => {
+	const browser = new BrowserSession(rig.server);
+	const lifetime = `Max-Age=${400 * 86_400}`;
+	const cookieAfter = async (method: string, path: string, body?: object) =>
+		(await browser.send(method, path, body)).headers.get("set-cookie");
+	const expire = () => browser.cookies.set("sensocto.session_token", "expired");
+	expire();
+	expect(await cookieAfter("POST", "/api/auth/guest", { name: "Gil" })).toContain(lifetime);
+	expect([...browser.cookies.keys()]).toEqual(["sensocto_guest"]);
+	expire();
+	expect(await cookieAfter("GET", "/api/me")).toContain(lifetime);
+	expect([...browser.cookies.keys()]).toEqual(["sensocto_guest"]);
+
+	const account = { email: "daily@example.org", password: "good password" };
+	await register(rig.server, account.email);
+	expect(await cookieAfter("POST", "/api/auth/sign-in/email", account)).toContain(lifetime);
+	expect(await cookieAfter("GET", "/api/me")).toMatch(new RegExp(`session_token=.*${lifetime}`));
+	await cookieAfter("POST", "/api/auth/sign-in/email", { ...account, rememberMe: false });
+	expect(await cookieAfter("GET", "/api/me")).toBeNull();
+});

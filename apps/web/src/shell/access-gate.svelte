@@ -1,5 +1,7 @@
 <script lang="ts">
+import { HOUR_MS } from "@sensocto/protocol";
 import type { Snippet } from "svelte";
+import { accountApi } from "../api/account-api.ts";
 import { signInHref } from "../features/account/return-path.ts";
 import { person } from "../stores/account/me.svelte.ts";
 import { isPublicPage } from "../stores/navigation/route-match.ts";
@@ -29,6 +31,11 @@ $effect(() => {
 	void person.refresh().finally(() => {
 		isAsking = false;
 	});
+});
+// An open socket does not renew a user's session. A failure needs no report, because the next request repeats it.
+$effect(() => {
+	const timer = setInterval(() => accountApi.me().catch(() => {}), HOUR_MS);
+	return () => clearInterval(timer);
 });
 $effect(() => {
 	if (isOpen) return;

@@ -7,6 +7,7 @@ import type { Schema } from "../../infrastructure/database/schema.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { languageOf } from "../../infrastructure/mail/mail-language.ts";
 import type { Mail } from "../../infrastructure/mail/mailbox.ts";
+import { COOKIE_S } from "../cookies.ts";
 import { ACCOUNT_MAILS } from "./account-mails.ts";
 import { confirmAddress, isRegistrant, REGISTRATION_COOKIE, registrationMark } from "./address-proof.ts";
 import { type OpenIdProvider, PROVIDER_ID } from "./openid-provider.ts";
@@ -128,7 +129,7 @@ export function authOptions(context: AuthContext, db: Kysely<Schema>): BetterAut
 						httpOnly: true,
 						sameSite: "lax",
 						path: "/api/auth",
-						maxAge: SESSION_S,
+						maxAge: COOKIE_S,
 					});
 			}),
 		},

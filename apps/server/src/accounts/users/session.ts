@@ -1,6 +1,6 @@
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { setCookie } from "../cookies.ts";
-import { GUEST_COOKIE, GUEST_IDLE_MS, isGuest } from "../guests/guests.ts";
+import { GUEST_COOKIE, isGuest } from "../guests/guests.ts";
 
 /** Cookie that carries a session. */
 export const SESSION_COOKIE = "sensocto.session_token";
@@ -14,25 +14,13 @@ export const RENEW_AFTER_S = 86_400;
 /** Header with the client's IP address. The server sets it on every request that it forwards to better-auth. */
 export const IP_HEADER = "x-sensocto-ip";
 
-/** Lifetime of a remembered guest's cookie, in s: the longest that browsers allow. The server decides on expiry. */
-const REMEMBERED_S = 400 * 86_400;
-
 /** Signs a browser in by storing a session token or guest token in a cookie. */
-export function setTokenCookie(
-	request: FastifyRequest,
-	reply: FastifyReply,
-	token: string,
-	isRemembered = false,
-): void {
+export function setTokenCookie(request: FastifyRequest, reply: FastifyReply, token: string): void {
 	if (isGuest(token)) {
 		const value = token.slice("guest:".length).replace(":", ".");
-		setCookie(request, reply, {
-			name: GUEST_COOKIE,
-			value,
-			maxAgeS: isRemembered ? REMEMBERED_S : GUEST_IDLE_MS / 1_000,
-		});
+		setCookie(request, reply, { name: GUEST_COOKIE, value });
 	} else {
 		const value = encodeURIComponent(token);
-		setCookie(request, reply, { name: SESSION_COOKIE, value, maxAgeS: SESSION_S });
+		setCookie(request, reply, { name: SESSION_COOKIE, value });
 	}
 }

@@ -9,7 +9,7 @@ import {
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { z } from "zod";
 import { API_COOKIE, guestTokenOf, tokenOf } from "../../accounts/authenticator.ts";
-import { setCookie } from "../../accounts/cookies.ts";
+import { COOKIE_S, setCookie } from "../../accounts/cookies.ts";
 import type { GuestUserStore } from "../../accounts/guests/guest-user-store.ts";
 import { GUEST_COOKIE, type Guests, isGuest } from "../../accounts/guests/guests.ts";
 import type { RecentCredentials } from "../../accounts/recent-credentials.ts";
@@ -211,8 +211,8 @@ export async function authRoutes(app: TypedApp, context: AuthRoutesContext): Pro
 			// A user who signs out must not remove the only key of a remembered guest in the same browser.
 			const keepsGuest = guests.byToken(guestTokenOf(request.headers) ?? "")?.isRemembered;
 			for (const name of keepsGuest ? [SESSION_COOKIE] : [SESSION_COOKIE, GUEST_COOKIE])
-				setCookie(request, reply, { name, value: null, maxAgeS: 0 });
-			setCookie(request, reply, { name: API_COOKIE, value: null, maxAgeS: 0, path: "/api" });
+				setCookie(request, reply, { name, value: null });
+			setCookie(request, reply, { name: API_COOKIE, value: null, path: "/api" });
 			return { ok: true };
 		},
 	);
@@ -356,7 +356,10 @@ function plainMessage({ code, message }: { code?: unknown; message?: unknown }):
 
 /** Copies the library's cookies to the reply. Over HTTPS, they are marked `Secure`. */
 function copyCookies({ protocol }: FastifyRequest, reply: FastifyReply, { headers }: Response): void {
-	for (const cookie of headers.getSetCookie()) {
+	for (const given of headers.getSetCookie()) {
+		// The library gives the cookie the session's first lifetime, which each use extends.
+		const isSession = given.startsWith(`${SESSION_COOKIE}=`);
+		const cookie = isSession ? given.replace(/Max-Age=[1-9]\d*/, `Max-Age=${COOKIE_S}`) : given;
 		const isSecure = protocol !== "https" || /;\s*secure/i.test(cookie);
 		reply.header("set-cookie", isSecure ? cookie : `${cookie}; Secure`);
 	}

@@ -82,7 +82,7 @@ export function openDeviceLinkRoutes(app: TypedApp, context: DeviceLinkRoutesCon
 			if (current?.kind === "user" || (guest?.isRemembered && guest.restrictedTo === undefined))
 				throw new SensoctoError("already_signed_in");
 			const { roomId, token } = await links.use(request.body.token, request.headers["user-agent"]);
-			setTokenCookie(request, reply, token, true);
+			setTokenCookie(request, reply, token);
 			return { room_id: roomId };
 		},
 	);

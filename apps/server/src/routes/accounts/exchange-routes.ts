@@ -16,7 +16,6 @@ import { isCrossSiteRequest } from "../../policy/origin.ts";
 
 const SIGN_IN = { permission: "in handler", audit: { exempt: "authentication" } } satisfies RouteConfig;
 
-const COOKIE_S = 30 * 86_400;
 const tags = ["accounts"];
 
 /** Matches the path of a page on this server. It has no character with which it could name another host. */
@@ -118,8 +117,8 @@ export async function exchangeRoutes(app: TypedApp, context: ExchangeRoutesConte
 			const token = await codes.useShort(request.body.code, request);
 			const guest = guests.byToken(token);
 			// The cookie of an expired session would hide the guest's.
-			if (guest !== null) setCookie(request, reply, { name: SESSION_COOKIE, value: null, maxAgeS: 0 });
-			setTokenCookie(request, reply, token, guest?.isRemembered);
+			if (guest !== null) setCookie(request, reply, { name: SESSION_COOKIE, value: null });
+			setTokenCookie(request, reply, token);
 			return { ok: true };
 		},
 	);
@@ -155,7 +154,7 @@ export async function exchangeRoutes(app: TypedApp, context: ExchangeRoutesConte
 			const token = bearerOf(request);
 			const identity = token === undefined ? null : await authenticator.identify(token);
 			if (token === undefined || identity === null) throw new SensoctoError("invalid_session");
-			setCookie(request, reply, { name: API_COOKIE, value: token, maxAgeS: COOKIE_S, path: "/api" });
+			setCookie(request, reply, { name: API_COOKIE, value: token, path: "/api" });
 			return { ok: true, token, user: await me.view(identity) };
 		},
 	);

@@ -60,8 +60,7 @@ export function guestDeviceRoutes(app: TypedApp, context: GuestDeviceRoutesConte
 			if (!(await guestStore.removeDevice(identity.id, device.key)))
 				throw new SensoctoError("conflict", { received: phrase`this is your only device` });
 			await endRevoked();
-			if (device.id === identity.deviceId)
-				setCookie(request, reply, { name: GUEST_COOKIE, value: null, maxAgeS: 0 });
+			if (device.id === identity.deviceId) setCookie(request, reply, { name: GUEST_COOKIE, value: null });
 			return { ok: true };
 		},
 	);

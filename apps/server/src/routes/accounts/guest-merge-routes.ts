@@ -59,7 +59,7 @@ export function guestMergeRoute(app: TypedApp, context: GuestMergeContext): void
 				throw new SensoctoError("restricted_sign_in");
 			const sensorIds = context.ownership.ownedBy(guest.id);
 			await context.quotas.receive(identity.id, sensorIds, () => merge(context, guest.id, identity));
-			setCookie(request, reply, { name: GUEST_COOKIE, value: null, maxAgeS: 0 });
+			setCookie(request, reply, { name: GUEST_COOKIE, value: null });
 			return { ok: true };
 		},
 	);

@@ -2,7 +2,8 @@ import { createHmac } from "node:crypto";
 import { SensoctoError } from "@sensocto/protocol";
 import { type GuestMode, meSchema } from "@sensocto/protocol/schemas";
 import { z } from "zod";
-import { guestTokenOf } from "../../accounts/authenticator.ts";
+import { type Authenticator, guestTokenOf } from "../../accounts/authenticator.ts";
+import { dropExpiredCookies } from "../../accounts/cookie-renewal.ts";
 import type { GuestUserStore } from "../../accounts/guests/guest-user-store.ts";
 import type { Guests } from "../../accounts/guests/guests.ts";
 import type { Me } from "../../accounts/me.ts";
@@ -36,6 +37,7 @@ const session = z.object({
 
 /** Dependencies of {@link guestRoutes}. */
 export interface GuestRoutesContext {
+	readonly authenticator: Pick<Authenticator, "identify">;
 	readonly guests: Guests;
 	readonly me: Me;
 	readonly mode: GuestMode;
@@ -82,6 +84,7 @@ export async function guestRoutes(app: TypedApp, context: GuestRoutesContext): P
 			await guestStore.save();
 			const token = `guest:${guest.id}:${secret}`;
 			setTokenCookie(request, reply, token);
+			await dropExpiredCookies(request, reply, context.authenticator);
 			return { ok: true, user: await me.view(guest), token };
 		},
 	);
@@ -95,6 +98,7 @@ export async function guestRoutes(app: TypedApp, context: GuestRoutesContext): P
 			if (isCrossSiteRequest(request.headers) || guests.find(id, secret) === null)
 				return reply.redirect("/sign-in");
 			setTokenCookie(request, reply, `guest:${id}:${secret}`);
+			await dropExpiredCookies(request, reply, context.authenticator);
 			return reply.redirect("/lobby");
 		},
 	);

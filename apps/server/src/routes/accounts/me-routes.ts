@@ -2,9 +2,9 @@ import { SensoctoError } from "@sensocto/protocol";
 import { meSchema } from "@sensocto/protocol/schemas";
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { z } from "zod";
-import { type Authenticator, guestTokenOf, tokenOf } from "../../accounts/authenticator.ts";
+import { type Authenticator, guestTokenOf } from "../../accounts/authenticator.ts";
+import { dropExpiredCookies, renewCookie } from "../../accounts/cookie-renewal.ts";
 import type { Me } from "../../accounts/me.ts";
-import { setTokenCookie } from "../../accounts/users/session.ts";
 import { proximityOf } from "../../infrastructure/at-this-machine.ts";
 import type { RouteConfig, TypedApp } from "../../infrastructure/typed-app.ts";
 
@@ -18,18 +18,11 @@ interface MeRoutesContext {
 /** Registers the routes that return the current user. The browser client uses them to check whether it must sign in. */
 export async function meRoutes(app: TypedApp, { authenticator, me }: MeRoutesContext): Promise<void> {
 	const handler = async (request: FastifyRequest, reply: FastifyReply) => {
+		if (guestTokenOf(request.headers) !== null) await dropExpiredCookies(request, reply, authenticator);
 		const identity = await authenticator.request(request.headers, proximityOf(request));
 		if (identity === null)
 			return reply.code(401).send({ ok: false, ...new SensoctoError("unauthorized").toJSON() });
-		const token = guestTokenOf(request.headers);
-		// Every page load renews the cookie of a remembered guest.
-		if (
-			identity.kind === "guest" &&
-			identity.isRemembered &&
-			token !== null &&
-			token === tokenOf(request.headers)
-		)
-			setTokenCookie(request, reply, token, true);
+		if (identity.kind === "user" || identity.kind === "guest") renewCookie(request, reply);
 		return { ok: true, user: await me.view(identity) };
 	};
 	const described = {

@@ -59,7 +59,7 @@ export function rememberRoutes(app: TypedApp, context: RememberRoutesContext): v
 			const id = guestId(request.identity);
 			if (!canRemember) throw new SensoctoError("signup_disabled");
 			await guestStore.remember(id);
-			setTokenCookie(request, reply, tokenOf(request.headers)!, true);
+			setTokenCookie(request, reply, tokenOf(request.headers)!);
 			return { ok: true };
 		},
 	);
@@ -81,7 +81,7 @@ export function rememberRoutes(app: TypedApp, context: RememberRoutesContext): v
 			await erase(id);
 			// The audit entry is written after the erasure, and must not bring the name back.
 			request.identity = { kind: "guest", id, name: DELETED_USER };
-			setCookie(request, reply, { name: GUEST_COOKIE, value: null, maxAgeS: 0 });
+			setCookie(request, reply, { name: GUEST_COOKIE, value: null });
 			return { ok: true };
 		},
 	);
