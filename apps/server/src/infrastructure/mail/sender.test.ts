@@ -16,3 +16,11 @@ it.each([
 	const sent = await createTransport({ jsonTransport: true }).sendMail({ from, to: "c@example.org" });
 	expect([from.name, sent.envelope.from]).toEqual([name, "a@example.org"]);
 });
+
+it.each(["noreply", "<noreply>", "Our clinic <noreply>"])(
+	"leaves the domain of %s to the relay",
+	async (setting) => {
+		const mail = { from: senderOf(setting), to: "c@example.org" };
+		expect((await createTransport({ jsonTransport: true }).sendMail(mail)).envelope.from).toBe("noreply");
+	},
+);
