@@ -27,3 +27,15 @@ it.each([
 ])("reports formulas of type %s with the result '%s'", async (type, result) => {
 	expect((await read(5, type, result)).messages).toContain("formulas without a result were skipped (5)");
 });
+
+it("does not count empty last rows as cells", async () => {
+	const readWith = (last: string) => {
+		const rows = [1, 2, 3].map(
+			(n) => `<row r="${n}"><c r="A${n}"><v>${1.7e9 + n}</v></c><c r="F${n}"><v>20</v></c></row>`,
+		);
+		return readAll([fileOf("a.xlsx", workbook({ Log: `${rows.join("")}<row r="1048576">${last}</row>` }))]);
+	};
+	for (const last of ["", '<c r="F1048576"/>'])
+		expect((await readWith(last)).signals[0]!.values).toEqual([20, 20, 20]);
+	await expect(readWith('<c r="F1048576"><v>1</v></c>')).rejects.toThrow("cells");
+});

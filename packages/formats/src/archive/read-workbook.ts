@@ -10,7 +10,7 @@ import { attributeOf, XmlScanner } from "../xml/xml-scanner.ts";
 /** Maximum size of a workbook, packed and unpacked, in MB. read-excel-file holds all of it in memory. */
 export const MAX_WORKBOOK_MB = 64;
 
-/** Maximum number of cells, including the empty ones above and to the left of the last cell of each sheet. */
+/** Maximum number of cells, including the empty ones above and to the left of the last value of each sheet. */
 const MAX_CELLS = 5_000_000;
 
 /** The tables of a workbook. */
@@ -71,7 +71,10 @@ async function checkCells(file: FileSource, parts: readonly FileSource[]): Promi
 	let cells = 0;
 	let emptyFormulas = 0;
 	for (const part of xml) {
-		let [rows, columns, column] = [0, 1, 0];
+		let [rows, column] = [0, 0];
+		const filled = { rows: 0, columns: 1 };
+		// The parser allocates a row after the last value, but none of its cells.
+		const size = (): number => filled.rows * filled.columns + (rows - filled.rows);
 		let isSheet = false;
 		let cellTag = "";
 		let lacksResult = false;
@@ -85,18 +88,21 @@ async function checkCells(file: FileSource, parts: readonly FileSource[]): Promi
 			if (place === null) throw unreadable(file.name, phrase`a damaged workbook`, phrase`Save it again.`);
 			const stated = [...place[1]!].reduce((sum, letter) => sum * 26 + letter.charCodeAt(0) - 64, 0);
 			column = name === "row" ? 0 : Math.max(column + 1, stated);
-			columns = Math.max(columns, column);
 			rows = Math.max(rows + Number(name === "row"), Number(place[2]));
-			if (cells + Math.max(1, rows) * columns > MAX_CELLS) throw tooLarge();
 		};
 		const close = (name: string, text: string): void => {
+			if (isSheet && (name === "v" || name === "is")) {
+				filled.rows = Math.max(1, rows);
+				filled.columns = Math.max(filled.columns, column);
+			}
+			if (cells + size() > MAX_CELLS) throw tooLarge();
 			if (name === "f") lacksResult = isSheet;
 			else if (name === "v" && lacksResult) lacksResult = !isResult(text, attributeOf(cellTag, "t"));
 			else if (name === "c" && lacksResult) emptyFormulas++;
 		};
 		const scanner = new XmlScanner(file.name, { open, close });
 		for await (const text of textOf(part)) scanner.write(text);
-		cells += rows * columns;
+		cells += size();
 	}
 	return emptyFormulas;
 }

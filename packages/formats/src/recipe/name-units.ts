@@ -1,4 +1,4 @@
-import { isUnit, unitSymbol } from "@sensocto/protocol";
+import { isUnit, type NumberText, readNumberText, unitSymbol } from "@sensocto/protocol";
 import { cached } from "./cached.ts";
 import { typeNamed } from "./names.ts";
 
@@ -97,9 +97,24 @@ export const unitInName = cached(unitOfName);
 export const isUnitText = (text: string): boolean =>
 	/^(?:[%°CFVW]|inch|[\p{L}°]{1,4}\/[\p{L}\d²³]{1,4})$/u.test(text) || (text.length > 1 && isKnownUnit(text));
 
-/** Returns whether a text may follow the number in a cell. */
+/** Returns whether a cell is a unit by itself, as in a row of units. */
 export const isCellUnit = (text: string): boolean =>
 	isUnit(text) || /^(?:pp[mb]|lu?x|dBm?|% ?RH|mA)$/i.test(text);
+
+/** The units of names and of meters, without superscripts. */
+const NUMBER_UNITS = new Set(
+	[...SUFFIXES.map(({ unit }) => unit), ..."MWh MW mW VA kVA var Ah mAh l ml mL rpm ug/m3".split(" ")].map(
+		(unit) => unit.normalize("NFKC"),
+	),
+);
+
+/** Parses a cell with a number, which any known unit or a quotient of two may follow. */
+export function readNumberCell(cell: string): NumberText {
+	// `12A` and `3B` are labels, such as seats.
+	if (/^\s*\d+[ABL]\s*$/.test(cell)) return "words";
+	const isKnown = (text: string): boolean => isCellUnit(text) || NUMBER_UNITS.has(text.normalize("NFKC"));
+	return readNumberText(cell, (text) => isKnown(text) || text.split("/").every(isKnown));
+}
 
 /** A unit that ends a name, as in `voltage_mV`. Units that are also words or axes, such as `g` and `C`, need a context. */
 const UNIT_SUFFIX =

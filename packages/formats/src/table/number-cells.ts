@@ -1,6 +1,6 @@
-import { phrase, readNumberText } from "@sensocto/protocol";
+import { phrase } from "@sensocto/protocol";
 import { isMoreContinuous } from "../recipe/continuity.ts";
-import { isCellUnit } from "../recipe/name-units.ts";
+import { readNumberCell } from "../recipe/name-units.ts";
 import type { Reading, ReadOptions } from "../recording.ts";
 import { needsOption } from "../unreadable.ts";
 import { filterIfMajority } from "./cells.ts";
@@ -11,7 +11,7 @@ export type ReadNumber = (cell: string) => number | undefined;
 type Decimal = NonNullable<ReadOptions["decimal"]>;
 
 /** Captures a number without its surrounding whitespace and trailing unit. */
-const BARE_NUMBER = /^\s*([+-]?[\d.,]{1,48}(?:e[+-]?\d+)?)[^\d.,]*$/i;
+const BARE_NUMBER = /^\s*([+-]?[\d.,]{1,48}(?:e[+-]?\d+)?)(?:[^\d.,]*|[^\d.,]*m[23])$/i;
 const POINT_CELL = /^[+-]?(?:\d*|\d{1,3}(?:,\d{3})+)\.\d+(?:e[+-]?\d+)?$/i;
 const COMMA_CELL = /^[+-]?(?:\d*|\d{1,3}(?:\.\d{3})+),\d+(?:e[+-]?\d+)?$/i;
 /** An ambiguous number such as `1,200`, which can mean 1200 or 1.2. */
@@ -138,7 +138,7 @@ function anyNumber(cell: string, decimal: Decimal): number | undefined {
 	// `Number` converts an empty cell to 0.
 	if (Number.isFinite(value) && (value !== 0 || /\d/.test(text))) return value;
 	// NFKC converts the full-width digits that some keyboards produce.
-	const read = readNumberText(text.normalize("NFKC").replace(SPACED_GROUPS, ""), isCellUnit);
+	const read = readNumberCell(text.normalize("NFKC").replace(SPACED_GROUPS, ""));
 	if (typeof read === "object") return read.value;
 	return read === "missing" ? Number.NaN : undefined;
 }

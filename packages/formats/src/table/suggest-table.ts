@@ -1,16 +1,9 @@
-import {
-	convertUnit,
-	findAttributeType,
-	HOUR_MS,
-	type JsonRecord,
-	phrase,
-	readNumberText,
-} from "@sensocto/protocol";
+import { convertUnit, findAttributeType, HOUR_MS, type JsonRecord, phrase } from "@sensocto/protocol";
 import { baseName } from "../base-name.ts";
 import { mayBeVoltage, waveformOfFile } from "../columns/signal-types.ts";
 import { typicalInterval } from "../heart/beat-signals.ts";
 import { isLocal } from "../message/record-time.ts";
-import { isCellUnit, isUnitText, splitName } from "../recipe/name-units.ts";
+import { isUnitText, readNumberCell, splitName } from "../recipe/name-units.ts";
 import { PERSONAL_LABEL, TIME_NAME } from "../recipe/names.ts";
 import { passes } from "../recipe/row-fields.ts";
 import { type StatedUnit, unitAmong, unitsIn } from "../recipe/stated-units.ts";
@@ -279,7 +272,7 @@ function valueColumn(
 }
 
 function unitIn(cell: string): string | undefined {
-	const read = readNumberText(cell, isCellUnit);
+	const read = readNumberCell(cell);
 	return typeof read === "object" ? read.unit : undefined;
 }
 
