@@ -306,3 +306,12 @@ describe("a clock that was set back", () => {
 		expect([clock.addedMs, back.addedMs, back.setting]).toEqual([0, 0, known.setting]);
 	});
 });
+
+it("continues an uptime into the range of Unix seconds after a delayed first request", () => {
+	const clock = new DeviceClock();
+	const start = Date.parse("2026-01-01");
+	const uptime = Date.parse("2010-01-01") / 1_000 - 1;
+	clock.observeFrame(uptime, start + 5_000, "level");
+	clock.observeFrame(uptime + 20_000, start + 20_000, "level");
+	expect(Math.abs(clock.timeOf(uptime + 20_000) - start - 20_000)).toBeLessThanOrEqual(5_000);
+});

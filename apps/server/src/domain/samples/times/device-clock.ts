@@ -187,8 +187,10 @@ export class DeviceClock implements SampleClock {
 		const isRecent = ageMs > -ON_TIME_MS && ageMs < MONTH_MS;
 		const uptimeMs = arrived - this.addedMs - this.offsetMs;
 		const lagMs = counterLag(reported, uptimeMs);
+		// After one frame, the alignment still contains the whole delay of that frame.
+		const slackMs = this.frame === 1 ? MINUTE_MS : ON_TIME_MS;
 		// A backlog has raised the offset, and the counter makes up for that afterwards.
-		const maxLeadMs = ON_TIME_MS + this.offsetMs + (this.isKnown ? MAX_DRIFT * (arrived - this.#arrived) : 0);
+		const maxLeadMs = slackMs + this.offsetMs + (this.isKnown ? MAX_DRIFT * (arrived - this.#arrived) : 0);
 		if (lagMs !== null && (isRecent ? Math.abs(lagMs) < MINUTE_MS : lagMs > -maxLeadMs)) return false;
 		const countsMs = this.#asUptime.observe(arrived - reported, arrived) > 0;
 		return isRecent || !countsMs;
