@@ -19,9 +19,7 @@ it("numbers every case once", () => {
 
 describe.each(CLIENTS)("channels with the %s client", (name) => {
 	for (const each of CONFORMANCE_CASES) {
-		const reason = each.skip?.[name];
-		const title = `case ${each.id}: ${each.title}`;
-		if (reason === undefined) it(title, () => CaseContext.run(server, name, each));
-		else it.skip(`${title} (${reason})`, () => {});
+		if (each.skip?.[name] !== undefined) continue;
+		it(`case ${each.id}: ${each.title}`, () => CaseContext.run(server, name, each));
 	}
 });
