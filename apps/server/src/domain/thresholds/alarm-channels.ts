@@ -40,7 +40,7 @@ export interface Destination {
 export interface Notification extends Pick<WebhookRequest, "onErrorResponse"> {
 	readonly text: AlarmText;
 	readonly values: WebhookValues;
-	readonly payload: { readonly event: string; readonly threshold: ThresholdAnswer };
+	readonly payload: { readonly event: string; readonly threshold?: ThresholdAnswer };
 }
 
 /** One way to send a notification. */
@@ -89,7 +89,7 @@ export const CHANNELS: Readonly<Record<Channel, AlarmChannel>> = {
 };
 
 /** Makes one attempt to send a text by email. The channel must have no obstacle. */
-export async function mailText(
+async function mailText(
 	text: AlarmText,
 	person: Recipient | undefined,
 	{ sendMail }: Transports,

@@ -11,6 +11,7 @@ import { withoutDeleted } from "./deleted-quotes.ts";
 import { type Notice, NoticePacer } from "./notice-pacer.ts";
 import { OUTAGE_LANES, OutageMails } from "./outage-mails.ts";
 import type { Threshold, Thresholds } from "./thresholds.ts";
+import { chatOf } from "./webhook-formats.ts";
 
 /** The call with which a stopping node passes a queued notification to another node, and its time limit in ms. */
 const HAND_OVER = "alarms.adopt";
@@ -23,6 +24,8 @@ export interface AlarmNoticesContext {
 	readonly sender: AlarmSender;
 	readonly store: MessageStore;
 	readonly peers: Pick<Peers, "call" | "id" | "linked" | "on">;
+	/** The upgrade gate. Version 1.5 would send a chat's summary by email. */
+	readonly gate: { readonly isOpen: boolean };
 }
 
 /** Queues and retries alarm emails and webhooks, so that each is delivered at least once or shown as failed. */
@@ -51,7 +54,7 @@ export class AlarmNotices implements Worker {
 		this.#outages = new OutageMails(scope, {
 			...this.#context,
 			store: { ...store, load: async () => stored.filter(isOutage) },
-			onFailure: (id, error, willRetry) => this.#recordFailure(id, "mail", error, willRetry),
+			onFailure: (id, by, error, willRetry) => this.#recordFailure(id, by, error, willRetry),
 		});
 		await this.#outages.open();
 		const queue = new DeliveryQueue<Notice>(scope, {
@@ -143,9 +146,12 @@ export class AlarmNotices implements Worker {
 
 	/** Returns whether the summary of an outage takes the place of a notification. */
 	async #leaveToOutage(notice: Notice): Promise<boolean> {
-		const { thresholds } = this.#context;
-		const isDeleted = thresholds.find(notice.threshold.id) === undefined;
-		return notice.by === "mail" && !isDeleted && this.#outages!.hold(notice);
+		const { gate, thresholds } = this.#context;
+		const current = thresholds.find(notice.threshold.id);
+		if (current === undefined) return false;
+		if (notice.by === "mail") return this.#outages!.hold(notice);
+		const chat = current.webhookGrouped && gate.isOpen ? chatOf(current) : undefined;
+		return chat !== undefined && this.#outages!.hold(notice, chat);
 	}
 
 	#recordFailure(id: string, by: Channel, error: Error, willRetry: boolean): void {

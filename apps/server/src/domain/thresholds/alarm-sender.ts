@@ -7,7 +7,6 @@ import {
 	type Channel,
 	channelsOf,
 	type Destination,
-	mailText,
 	NO_MAIL_SERVER,
 	type Recipient,
 	type Transports,
@@ -15,10 +14,11 @@ import {
 import { withoutValue } from "./alarm-state.ts";
 import { alarmText, outageText } from "./alarm-text.ts";
 import type { Notice } from "./notice-pacer.ts";
-import type { OutageSummary } from "./outage.ts";
+import { channelOf, type OutageSummary } from "./outage.ts";
 import { type ThresholdAccess, visiblePart } from "./threshold-access.ts";
 import { thresholdView } from "./threshold-view.ts";
 import type { Threshold, Thresholds } from "./thresholds.ts";
+import { chatOf } from "./webhook-formats.ts";
 
 /** Time limit of one attempt, in ms. */
 const TIMEOUT_MS = 30_000;
@@ -27,6 +27,9 @@ const TIMEOUT_MS = 30_000;
 const DATABASE_MS = 1_000;
 
 const NO_ACCESS = "no access to the sensor";
+
+/** The placeholders that a summary leaves empty. */
+const NO_SIGNAL = { sensor: null, signal: null, value: null, unit: null };
 
 /** Dependencies of {@link AlarmSender}. */
 export interface AlarmSenderContext extends Transports {
@@ -135,17 +138,19 @@ export class AlarmSender {
 		thresholds.setDelivery(current.id, by, { status: "delivered", reason: null });
 	}
 
-	/** Makes one attempt at an email about an outage, with the alarms that its owner may still see. @throws like {@link send} */
-	async sendSummary({ alarms, isLast, owner }: OutageSummary): Promise<void> {
+	/** Makes one attempt at a message about an outage, with the alarms that its owner may still see. @throws like {@link send} */
+	async sendSummary(summary: OutageSummary): Promise<void> {
+		const { alarms, isLast, owner } = summary;
+		const by = channelOf(summary);
 		const { access, clock, identityOf, nameOf, publicUrl, thresholds } = this.#context;
 		const person = await this.#load(owner);
 		if (personOf(identityOf(owner)) === null) throw new PermanentFailure(NO_ACCESS);
 		const url = publicUrl();
 		const listed = alarms.flatMap((each) => {
 			const current = thresholds.find(each.thresholdId);
-			if (!current?.mail) return [];
+			if (!current?.[by]) return [];
 			if (access.barrier(current) !== null) {
-				if (!each.isReported) this.recordFailure(current.id, "mail", new Error(NO_ACCESS), false);
+				if (!each.isReported) this.recordFailure(current.id, by, new Error(NO_ACCESS), false);
 				return [];
 			}
 			const alarm = { ...each, value: null, isAcknowledged: false, isSilent: false };
@@ -159,13 +164,23 @@ export class AlarmSender {
 			// While a newer alarm is active, the summary must not look like an all-clear.
 			return { current, text, isActive: each.endedAt === null || current.notified !== null };
 		});
-		if (listed.length === 0) return;
-		const obstacle = CHANNELS.mail.obstacle(this.#destination(listed[0]!.current, person), this.#context);
-		if (obstacle !== undefined) throw new PermanentFailure(obstacle);
-		const text = outageText(listed, { isLast, url }, person?.language);
-		await withTimeout(clock, TIMEOUT_MS, () => mailText(text, person, this.#context));
-		for (const { current } of listed)
-			thresholds.setDelivery(current.id, "mail", { status: "delivered", reason: null });
+		// A webhook can change while its alarm waits.
+		const byReceiver = Map.groupBy(listed, ({ current }) => (by === "mail" ? by : chatOf(current)));
+		for (const [receiver, some] of byReceiver) {
+			if (receiver === undefined) continue;
+			const destination = this.#destination(some[0]!.current, person);
+			const obstacle = CHANNELS[by].obstacle(destination, this.#context);
+			if (obstacle !== undefined) throw new PermanentFailure(obstacle);
+			const text = outageText(some, { isBrief: by === "webhook", isLast, url }, person?.language);
+			const event = some.some(({ isActive }) => isActive) ? "raised" : "ended";
+			const time = new Date(clock.now()).toISOString();
+			const values = { ...NO_SIGNAL, title: text.title, message: text.body, link: text.link, event, time };
+			await withTimeout(clock, TIMEOUT_MS, (signal) =>
+				CHANNELS[by].send({ payload: { event }, text, values }, destination, this.#context, signal),
+			);
+			for (const { current } of some)
+				thresholds.setDelivery(current.id, by, { status: "delivered", reason: null });
+		}
 	}
 
 	/** Records a failed attempt, and returns its reason. */

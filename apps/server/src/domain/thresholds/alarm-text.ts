@@ -5,6 +5,9 @@ import type { Notice } from "./notice-pacer.ts";
 /** Length of the time range that the linked page shows around the alarm, in ms. */
 const AROUND_MS = 60_000;
 
+/** Maximum length of the list in a chat message. Pushover accepts 1 024 characters in all. */
+const BRIEF_LENGTH = 800;
+
 /** The language and time zone of a notification. */
 export interface Locale {
 	readonly language: MailLanguage;
@@ -69,13 +72,21 @@ export function alarmText(
 /** Words the summary of an outage from the texts of its alarms. The active ones come first. */
 export function outageText(
 	alarms: readonly { readonly text: AlarmText; readonly isActive: boolean }[],
-	{ isLast, url }: { readonly isLast: boolean; readonly url: string },
+	{ isBrief, isLast, url }: { readonly isBrief: boolean; readonly isLast: boolean; readonly url: string },
 	language: MailLanguage = "en",
 ): AlarmText {
 	const words = WORDS[language];
 	const active = alarms.filter(({ isActive }) => isActive);
 	const ended = alarms.filter(({ isActive }) => !isActive);
-	const list = [...active, ...ended].map(({ text }) => `- ${text.body}`).join("\n");
+	const lines = [...active, ...ended].map(({ isActive, text }) => {
+		if (!isBrief) return `- ${text.body}`;
+		return isActive ? `- ${text.title}` : `- ${words.resolved}: ${text.title}`;
+	});
+	let list = lines.join("\n");
+	if (isBrief && list.length > BRIEF_LENGTH) {
+		const shown = list.slice(0, BRIEF_LENGTH).split("\n").slice(0, -1);
+		list = [...shown, words.more(lines.length - shown.length)].join("\n");
+	}
 	return {
 		title: active.length > 0 ? words.outage(active.length, alarms.length) : words.outageOver,
 		body: isLast ? `${list}\n\n${words.lastSummary}` : list,
@@ -114,6 +125,7 @@ const ENGLISH = {
 	lastValue: (time: string) => `Its last value arrived on ${time}.`,
 	resolved: "Resolved",
 	outage: (active: number, all: number) => `Outage: ${active} of ${all} alarms active`,
+	more: (count: number) => `… and ${count} more`,
 	outageOver: "Resolved: all alarms of the outage have ended",
 	lastSummary:
 		"Further alarms of this outage are sent when it ends, or after a week. The Alarms page shows them immediately.",
@@ -153,6 +165,7 @@ const WORDS: Readonly<Record<MailLanguage, typeof ENGLISH>> = {
 		lastValue: (time) => `Der letzte Wert kam am ${time} an.`,
 		resolved: "Beendet",
 		outage: (active, all) => `Ausfall: ${active} von ${all} Alarmen aktiv`,
+		more: (count) => `… und ${count} weitere`,
 		outageOver: "Beendet: alle Alarme des Ausfalls",
 		lastSummary:
 			"Weitere Alarme dieses Ausfalls werden an seinem Ende oder nach einer Woche gesendet. Die Seite „Alarme“ zeigt sie sofort.",

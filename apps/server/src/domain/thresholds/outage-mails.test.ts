@@ -4,8 +4,8 @@ import { Household } from "./testing/household.ts";
 
 const SENSORS = ["attic", "bath", "cellar", "den", "freezer"];
 
-async function silentHome(settings: object = {}) {
-	const home = new Household(SENSORS, settings);
+async function silentHome(settings: object = {}, bySensor = {}) {
+	const home = new Household(SENSORS, settings, bySensor);
 	await home.start("alone");
 	const since = home.clock.now() - 2 * MINUTE_MS;
 	const raise = async (ids: readonly string[], apartMs: number): Promise<void> => {
@@ -96,4 +96,52 @@ it("forgets the outage of a deleted account", async () => {
 	home.nodes[0]!.thresholds.release("ann");
 	expect(await subjectsAfter(10)).toHaveLength(1);
 	expect(home.nodes[0]!.disk.size).toBe(0);
+});
+
+it("does not postpone a summary if only some of its alarms are muted", async () => {
+	const quiet = { from: "22:00", to: "06:00", time_zone: "UTC" };
+	const { home, raise, subjectsAfter } = await silentHome({}, { bath: { quiet } });
+	await home.clock.advance(DAY_MS - (home.clock.now() % DAY_MS) + 22 * HOUR_MS - 1_000);
+	await raise(SENSORS, 10);
+	expect(await subjectsAfter(2 * HOUR_MS)).toHaveLength(2);
+});
+
+const CHAT = { webhook_grouped: true, webhook_body: '"{{event}} {{message}}"' };
+
+it("combines the messages of each chat, apart from the emails", async () => {
+	const { home, raise, subjectsAfter } = await silentHome(CHAT, {
+		den: { webhook: "https://example.org/other" },
+	});
+	await raise(SENSORS, 10);
+	await home.clock.advance(HOUR_MS);
+	for (const id of SENSORS) home.end(id);
+	expect(await subjectsAfter(DAY_MS)).toHaveLength(3);
+	expect(home.posts.map((post) => post.match(/^\w+|\w+(?=: no data)/g)!.join(" "))).toEqual([
+		"raised attic",
+		"raised den",
+		"raised attic bath cellar freezer",
+		"ended",
+		"ended attic bath cellar freezer",
+	]);
+});
+
+it("keeps a chat's summary within Pushover's limit", async () => {
+	const ids = Array.from({ length: 60 }, (_, index) => `room-${index}`);
+	const home = new Household(ids, CHAT);
+	await home.start("alone");
+	for (const id of ids) home.raiseSilence(id, home.clock.now() - MINUTE_MS);
+	await home.clock.advance(HOUR_MS);
+	expect(home.posts[1]).toMatch(/^.{700,850}… and 33 more$/s);
+});
+
+it.each([
+	["without the setting", { webhook_grouped: false }, true],
+	["with the payload", { webhook_body: null, webhook_format: "auto" }, true],
+	["without a message", { webhook_body: '"{{sensor}}"' }, true],
+	["until the upgrade gate opens", {}, false],
+])("calls a webhook for each alarm %s", async (_, settings, isOpen) => {
+	const { home, raise } = await silentHome({ ...CHAT, ...settings });
+	home.gate.isOpen = isOpen;
+	await raise(SENSORS, 10);
+	expect([home.posts.length, home.mails.length]).toEqual([5, 1]);
 });

@@ -3,9 +3,12 @@ import type { Clock, Scope } from "@sensocto/supervision";
 import type { Peers } from "../../infrastructure/cluster/peers.ts";
 import { DeliveryQueue, type Entry } from "../../infrastructure/outbound/delivery-queue.ts";
 import type { MessageStore } from "../../infrastructure/outbound/message-files.ts";
+import type { Channel } from "./alarm-channels.ts";
 import type { AlarmSender } from "./alarm-sender.ts";
 import type { Notice } from "./notice-pacer.ts";
 import {
+	type Audience,
+	channelOf,
 	endDueAt,
 	hasNews,
 	isSingle,
@@ -26,8 +29,7 @@ const HAND_OVER = "alarms.outage.adopt";
 const CALL_MS = 2_000;
 
 /** The start or the end of an alarm, which is offered to the outages of a node. */
-interface Offer {
-	readonly owner: string;
+interface Offer extends Audience {
 	readonly is: Notice["is"];
 	readonly alarm: Omit<OutageAlarm, "joinedAt" | "isFirst" | "isReported" | "isEndHeld">;
 	readonly mayOpen: boolean;
@@ -42,11 +44,11 @@ export interface OutageMailsContext {
 	readonly sender: AlarmSender;
 	readonly store: MessageStore;
 	readonly peers: Pick<Peers, "call" | "id" | "linked" | "on">;
-	readonly onFailure: (thresholdId: string, error: Error, willRetry: boolean) => void;
+	readonly onFailure: (thresholdId: string, by: Channel, error: Error, willRetry: boolean) => void;
 }
 
 /**
- * Combines the emails about the alarms of one outage.
+ * Combines the emails, or the messages to one chat, about the alarms of one outage.
  *
  * An outage is an entry in one node's queue, so it survives a restart or a drain. While that node is unreachable, the
  * others open another outage: a fault can add emails, but loses none.
@@ -66,8 +68,9 @@ export class OutageMails {
 			store: context.store,
 			deliver: async (message) =>
 				message.kind === "outage" ? this.#advance(message) : context.sender.sendSummary(message),
-			onFailure: ({ alarms }, error, willRetry) => {
-				for (const { thresholdId } of alarms) context.onFailure(thresholdId, error, willRetry);
+			onFailure: (message, error, willRetry) => {
+				for (const { thresholdId } of message.alarms)
+					context.onFailure(thresholdId, channelOf(message), error, willRetry);
 			},
 		});
 	}
@@ -95,8 +98,8 @@ export class OutageMails {
 		return this.#queue.close((entry) => handOver(HAND_OVER, entry));
 	}
 
-	/** Leaves an email to the outage of its alarm, on any node. Returns false if the caller must send it. */
-	async hold({ is, threshold }: Notice): Promise<boolean> {
+	/** Leaves an email or a message to `chat` to the outage of its alarm, on any node. Returns false if the caller must send it. */
+	async hold({ is, threshold }: Notice, chat?: string): Promise<boolean> {
 		if (threshold.alarm?.silentSince === undefined) return false;
 		const { peers } = this.#context;
 		const { at, cause, endedAt, reason, silentSince } = threshold.alarm;
@@ -104,7 +107,7 @@ export class OutageMails {
 		// All nodes use the same order, so that simultaneous alarms open only one outage.
 		const nodes = new Set([peers.id, ...peers.linked].sort());
 		for (const mayOpen of is === "raised" ? [false, true] : [false]) {
-			const offer = { owner: threshold.owner, is, alarm, mayOpen };
+			const offer = { owner: threshold.owner, chat, is, alarm, mayOpen };
 			for (const node of nodes) {
 				const reply =
 					node === peers.id ? this.#take(offer) : peers.call<Verdict>(node, OFFER, offer, CALL_MS);
@@ -132,9 +135,9 @@ export class OutageMails {
 	}
 
 	/** An offer can be repeated, and then gets the same verdict. */
-	async #take({ alarm, is, mayOpen, owner }: Offer): Promise<Verdict> {
+	async #take({ alarm, chat, is, mayOpen, owner }: Offer): Promise<Verdict> {
 		if (this.#isClosed) return "unknown";
-		const entries = this.#outagesOf(owner);
+		const entries = this.#outagesOf(owner).filter(({ message }) => message.chat === chat);
 		for (const entry of entries) {
 			const known = entry.message.alarms.find(
 				({ at, thresholdId }) => at === alarm.at && thresholdId === alarm.thresholdId,
@@ -156,7 +159,7 @@ export class OutageMails {
 			return this.#store(entry);
 		}
 		if (!mayOpen) return "unknown";
-		const outage: Outage = { kind: "outage", owner, firstAlarmAt: alarm.at, sent: 1, alarms: [joined] };
+		const outage: Outage = { kind: "outage", owner, chat, firstAlarmAt: alarm.at, sent: 1, alarms: [joined] };
 		this.#queue.add(laneOf(outage), outage);
 		return "send";
 	}
@@ -194,18 +197,21 @@ export class OutageMails {
 	/** Takes the ends from the thresholds, because most of them send no email about an end. */
 	#refresh(outage: Outage, now: number): void {
 		const { thresholds } = this.#context;
-		outage.alarms = outage.alarms.filter(({ thresholdId }) => thresholds.find(thresholdId)?.mail);
+		outage.alarms = outage.alarms.filter(
+			({ thresholdId }) => thresholds.find(thresholdId)?.[channelOf(outage)],
+		);
 		for (const alarm of outage.alarms) {
 			const cause = thresholds.find(alarm.thresholdId)!.notified?.cause;
 			if (cause !== "offline" && cause !== "no_data") alarm.endedAt ??= now;
 		}
 	}
 
-	#summarise({ alarms, owner, sent }: Outage): void {
+	#summarise({ alarms, chat, owner, sent }: Outage): void {
 		const isLast = sent >= MESSAGES_PER_OUTAGE;
-		this.#queue.add(`${OUTAGE_LANES}${owner}`, {
+		this.#queue.add(`${OUTAGE_LANES}${owner}${chat ?? ""}`, {
 			kind: "summary",
 			owner,
+			chat,
 			isLast,
 			alarms: structuredClone(alarms),
 		});
@@ -213,6 +219,6 @@ export class OutageMails {
 	}
 }
 
-function laneOf({ alarms, firstAlarmAt }: Outage): string {
-	return `${OUTAGE_LANES}${alarms[0]!.thresholdId} ${firstAlarmAt}`;
+function laneOf({ alarms, chat = "", firstAlarmAt }: Outage): string {
+	return `${OUTAGE_LANES}${alarms[0]!.thresholdId} ${firstAlarmAt}${chat}`;
 }

@@ -1,4 +1,5 @@
 import { HOUR_MS, outageWaitMs, type SilenceAlarm } from "@sensocto/protocol";
+import type { Channel } from "./alarm-channels.ts";
 import type { Alarm } from "./alarm-state.ts";
 
 /** Longest wait for the other signals after the first has returned, in ms. One that reports only changes can take a night. */
@@ -8,28 +9,36 @@ const RECOVERY_MS = 12 * HOUR_MS;
 export interface OutageAlarm extends SilenceAlarm, Pick<Alarm, "cause" | "reason"> {
 	readonly thresholdId: string;
 	readonly joinedAt: number;
-	/** Whether it has opened the outage, and therefore gets an email of its own. */
+	/** Whether it has opened the outage, and therefore gets a message of its own. */
 	readonly isFirst: boolean;
 	endedAt: number | null;
 	isReported: boolean;
-	/** Whether the email about its end was left to the outage. */
+	/** Whether the message about its end was left to the outage. */
 	isEndHeld: boolean;
 }
 
-/** A person's alarms about signals that fell silent together. */
-export interface Outage {
-	readonly kind: "outage";
+/** The receiver of an outage's messages: a person's mailbox, or one of their chats. */
+export interface Audience {
 	readonly owner: string;
+	/** The result of `chatOf`. Absent for email. */
+	readonly chat?: string | undefined;
+}
+
+/** Returns the channel that reaches an audience. */
+export const channelOf = ({ chat }: Audience): Channel => (chat === undefined ? "mail" : "webhook");
+
+/** A person's alarms about signals that fell silent together. */
+export interface Outage extends Audience {
+	readonly kind: "outage";
 	readonly firstAlarmAt: number;
-	/** Number of emails so far. */
+	/** Number of messages so far. */
 	sent: number;
 	alarms: OutageAlarm[];
 }
 
-/** An email that lists the alarms of an outage. */
-export interface OutageSummary {
+/** A message that lists the alarms of an outage. */
+export interface OutageSummary extends Audience {
 	readonly kind: "summary";
-	readonly owner: string;
 	readonly alarms: readonly OutageAlarm[];
 	/** Whether further alarms wait for the outage's end. */
 	readonly isLast: boolean;

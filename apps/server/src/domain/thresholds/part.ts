@@ -2,6 +2,7 @@ import { type AttributeSummary, ListenerSet } from "@sensocto/protocol";
 import type { Scope } from "@sensocto/supervision";
 import { adoptWorkerFolders, workerFolder } from "../../infrastructure/cluster/worker-slot.ts";
 import { messageFiles } from "../../infrastructure/outbound/message-files.ts";
+import { pacePushover } from "../../infrastructure/outbound/pace-pushover.ts";
 import { postWebhook } from "../../infrastructure/outbound/post-webhook.ts";
 import { type Base, worker } from "../../part.ts";
 import type { Identity } from "../../policy/identity.ts";
@@ -98,7 +99,7 @@ export function thresholdsPart(
 		identityOf: (id) => roles.identityOf(id),
 		profile: (id) => users.recipient(id),
 		sendMail: mail.delivery === "none" ? undefined : mail.send,
-		post: postWebhook,
+		post: pacePushover(postWebhook),
 		publicUrl,
 		unitOf,
 	});
@@ -106,6 +107,7 @@ export function thresholdsPart(
 	const notices = new AlarmNotices({
 		...shared,
 		sender,
+		gate: database.gate,
 		store: messageFiles(workerFolder(config.dataDir, QUEUE_FOLDER, config.worker), log),
 		peers: cluster.peers,
 	});

@@ -27,6 +27,7 @@ export interface ThresholdsTable extends Stamped {
 	by_mail: Generated<boolean>;
 	mail_on_end: Generated<boolean>;
 	webhook: string | null;
+	webhook_grouped: Generated<boolean>;
 	webhook_format: Generated<WebhookFormat>;
 	webhook_body: string | null;
 	webhook_headers: ColumnType<Record<string, string> | null, string | null | undefined, string | null>;

@@ -46,6 +46,8 @@ export interface ThresholdSettings extends Bounds {
 	readonly mailOnEnd: boolean;
 	readonly webhook: string | null;
 	readonly webhookFormat: ThresholdAnswer["webhook_format"];
+	/** Whether a webhook with a message gets summaries of an outage. */
+	readonly webhookGrouped: boolean;
 	/** JSON text with placeholders, which overrides the format. */
 	readonly webhookBody: string | null;
 	readonly webhookHeaders: Readonly<Record<string, string>> | null;
@@ -191,6 +193,7 @@ export class Thresholds {
 			webhookFormat: "auto" as const,
 			webhookBody: null,
 			webhookHeaders: null,
+			webhookGrouped: false,
 			quiet: null,
 			onOffline: true,
 			onOverdue: null,

@@ -1,5 +1,5 @@
-import { fillWebhookBody, type WebhookValues } from "@sensocto/protocol";
-import type { WebhookFormat } from "@sensocto/protocol/schemas";
+import { createHash } from "node:crypto";
+import { detectWebhookFormat, fillWebhookBody, isChatWebhook, type WebhookValues } from "@sensocto/protocol";
 import type { WebhookRequest } from "../../infrastructure/outbound/post-webhook.ts";
 import type { AlarmText } from "./alarm-text.ts";
 import type { ThresholdSettings } from "./thresholds.ts";
@@ -16,7 +16,7 @@ export function webhookRequest(
 	text: AlarmText,
 ): WebhookRequest {
 	const url = new URL(webhook!);
-	const format = webhookFormat === "auto" ? detectFormat(url) : webhookFormat;
+	const format = webhookFormat === "auto" ? detectWebhookFormat(url) : webhookFormat;
 	if (format === "ntfy") {
 		const priority = payload.event === "raised" ? "high" : "default";
 		// Query parameters, unlike headers, can contain any character. Those that the user has set take precedence.
@@ -43,11 +43,16 @@ export function customRequest(webhook: string, body: string, values: WebhookValu
 	};
 }
 
-function detectFormat({ hostname, pathname, search }: URL): WebhookFormat {
-	if (/^hooks\.slack(-gov)?\.com$/.test(hostname)) return "slack";
-	// Discord has an endpoint that accepts Slack's format, and an ntfy template reads the JSON payload.
-	if (/(^|\.)discord(app)?\.com$/.test(hostname)) return pathname.endsWith("/slack") ? "slack" : "discord";
-	return hostname.startsWith("ntfy.") && !/[?&](template|tpl)=/.test(search) ? "ntfy" : "auto";
+/** Identifies the chat that a webhook's messages reach, without its secrets. Undefined if the webhook gets the payload. */
+export function chatOf({
+	webhook,
+	webhookBody,
+	webhookFormat,
+	webhookHeaders,
+}: ThresholdSettings): string | undefined {
+	if (webhook === null || !isChatWebhook(webhook, webhookFormat, webhookBody)) return undefined;
+	const request = [webhook, webhookBody, Object.entries(webhookHeaders ?? {}).sort()];
+	return createHash("sha256").update(JSON.stringify(request)).digest("base64url");
 }
 
 function slack({ body, link, title }: AlarmText): object {

@@ -111,6 +111,7 @@ import { customWebhooksMigration } from "./migrations/0540-custom-webhooks.ts";
 import { runEndsMigration } from "./migrations/0550-run-ends.ts";
 import { acceptedOffersMigration } from "./migrations/0551-accepted-offers.ts";
 import { upgradeGateOf16Migration } from "./migrations/0560-upgrade-gate.ts";
+import { groupedWebhooksMigration } from "./migrations/0580-grouped-webhooks.ts";
 
 /** Migrations by name. */
 export type Migrations = Readonly<
@@ -237,4 +238,5 @@ export const MIGRATIONS: Migrations = {
 	"0550-run-ends": { ...runEndsMigration, isCompatible: true },
 	"0551-accepted-offers": { ...acceptedOffersMigration, isCompatible: true },
 	"0560-upgrade-gate": { ...upgradeGateOf16Migration, isCompatible: true },
+	"0580-grouped-webhooks": { ...groupedWebhooksMigration, isCompatible: true },
 };

@@ -69,6 +69,7 @@ export async function thresholdRoutes(
 		...viewWithoutSecrets(threshold),
 		webhook_body: threshold.webhookBody,
 		webhook_headers: threshold.webhookHeaders,
+		webhook_grouped: threshold.webhookGrouped,
 	});
 	const find = async (who: Identity, id: string): Promise<Threshold> => {
 		const owner = await account(who);
@@ -203,7 +204,7 @@ function entersLimits(choice: Choice, stored: z.infer<typeof thresholdSchema>): 
 
 function choiceOf(body: Choice, storedNoDataS: number | null): Partial<ThresholdSettings> {
 	const { for_s, mail_on_end, no_data_s, offline, pause_s, stopped_arriving, ...rest } = body;
-	const { webhook_body, webhook_format, webhook_headers, ...same } = rest;
+	const { webhook_body, webhook_format, webhook_grouped, webhook_headers, ...same } = rest;
 	return {
 		...same,
 		...silenceOf(body, storedNoDataS),
@@ -212,6 +213,7 @@ function choiceOf(body: Choice, storedNoDataS: number | null): Partial<Threshold
 		...(mail_on_end !== undefined && { mailOnEnd: mail_on_end }),
 		...(pause_s !== undefined && { pauseS: pause_s }),
 		...(webhook_format !== undefined && { webhookFormat: webhook_format }),
+		...(webhook_grouped !== undefined && { webhookGrouped: webhook_grouped }),
 		...(webhook_body !== undefined && { webhookBody: webhook_body }),
 		...(webhook_headers !== undefined && { webhookHeaders: webhook_headers }),
 	};

@@ -60,6 +60,9 @@ export type WebhookFormat = z.infer<typeof webhookFormat>;
 const webhookBody = z
 	.string()
 	.describe("JSON text with placeholders such as `{{title}}`. It overrides `webhook_format`.");
+const webhookGrouped = z
+	.boolean()
+	.describe("Whether the messages of an outage are combined, as emails are. The JSON payload never is.");
 const webhookHeaders = z
 	.record(z.string(), z.string())
 	.describe("Further headers of the webhook's requests.");
@@ -135,6 +138,7 @@ export const thresholdSchema = z.object({
 	webhook_format: webhookFormat,
 	webhook_body: webhookBody.nullable().optional(),
 	webhook_headers: webhookHeaders.nullable().optional(),
+	webhook_grouped: webhookGrouped.optional(),
 	quiet: quietHours.nullable().describe("Daily period in which alarms are shown but send no notifications."),
 	muted_until: z.iso
 		.datetime()
@@ -196,6 +200,7 @@ const settable = z
 			.max(2_000)
 			.nullable(),
 		webhook_format: webhookFormat,
+		webhook_grouped: webhookGrouped,
 		webhook_body: webhookBody
 			.superRefine((body, context) => report(webhookBodyProblem(body), context))
 			.nullable(),

@@ -38,17 +38,20 @@ export class Household {
 	readonly posts: string[] = [];
 	/** The sensors that the person may no longer see. */
 	readonly hidden = new Set<string>();
+	readonly gate = { isOpen: true };
 	isMailDown = false;
 	readonly #rows: Map<string, object>;
 
-	/** Each sensor has one threshold, with the sensor's id and the columns in `settings`. */
-	constructor(sensors: readonly string[], settings: object = {}) {
-		this.#rows = new Map(sensors.map((id) => [id, { ...ROW, id, sensor_id: id, ...settings }]));
+	/** Each sensor has one threshold, with the sensor's id and the columns in `settings` and `bySensor`. */
+	constructor(sensors: readonly string[], settings: object = {}, bySensor: Record<string, object> = {}) {
+		this.#rows = new Map(
+			sensors.map((id) => [id, { ...ROW, id, sensor_id: id, ...settings, ...bySensor[id] }]),
+		);
 	}
 
 	/** Starts a node. One that runs alone has no heartbeats, so days pass quickly. */
 	async start(mode: "alone" | "linked", disk = new Map<string, string>()): Promise<void> {
-		const { clock, hidden } = this;
+		const { clock, gate, hidden } = this;
 		const member = mode === "alone" ? this.#cluster.create() : await this.#cluster.start();
 		const { peers } = member;
 		const life = { isDead: false };
@@ -91,7 +94,7 @@ export class Household {
 			save: async (id: string, entry?: object) =>
 				void (life.isDead || (entry ? disk.set(id, JSON.stringify(entry)) : disk.delete(id))),
 		};
-		const notices = new AlarmNotices({ log, thresholds, sender, store, peers });
+		const notices = new AlarmNotices({ gate, log, thresholds, sender, store, peers });
 		const supervisor = new Supervisor("alarms", { strategy: "one_for_one", clock }, [
 			{ id: "notices", create: () => notices },
 		]);

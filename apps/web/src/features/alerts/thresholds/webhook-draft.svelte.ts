@@ -1,4 +1,10 @@
-import { type Phrase, phraseText, webhookBodyProblem, webhookHeadersProblem } from "@sensocto/protocol";
+import {
+	isChatWebhook,
+	type Phrase,
+	phraseText,
+	webhookBodyProblem,
+	webhookHeadersProblem,
+} from "@sensocto/protocol";
 import type { WebhookFormat } from "@sensocto/protocol/schemas";
 import type { Threshold, ThresholdChange } from "../../../api/threshold-api.ts";
 import { word } from "../../../text/word.ts";
@@ -11,8 +17,10 @@ export class WebhookDraft {
 	body = $state<string | null>(null);
 	/** One header per line. */
 	headers = $state("");
-	#format: WebhookFormat;
+	#format = $state<WebhookFormat>("auto");
 	#choice = $state("");
+	/** Undefined until the user has chosen. */
+	#isGrouped = $state<boolean>();
 
 	constructor(saved: Threshold | undefined) {
 		this.url = saved?.webhook ?? "";
@@ -22,6 +30,21 @@ export class WebhookDraft {
 			.join("\n");
 		this.#format = saved?.webhook_format ?? "auto";
 		this.#choice = this.body === null ? this.#format : "custom";
+		if (saved?.webhook) this.#isGrouped = saved.webhook_grouped;
+	}
+
+	/** Whether the webhook gets a message for people, which a summary can replace. */
+	get isChat(): boolean {
+		return isChatWebhook(this.url, this.#format, this.body);
+	}
+
+	/** A new chat gets summaries. A custom body may be for a program. */
+	get isGrouped(): boolean {
+		return this.#isGrouped ?? this.#choice !== "custom";
+	}
+
+	set isGrouped(isGrouped: boolean) {
+		this.#isGrouped = isGrouped;
 	}
 
 	/** The selected option: a built-in format, a preset or `custom`. */
@@ -59,6 +82,7 @@ export class WebhookDraft {
 		return {
 			webhook: this.url.trim() || null,
 			webhook_format: this.#format,
+			webhook_grouped: this.isChat && this.isGrouped,
 			webhook_body: this.body,
 			webhook_headers: headers.length > 0 ? Object.fromEntries(headers) : null,
 		};

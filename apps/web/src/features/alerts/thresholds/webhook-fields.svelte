@@ -41,6 +41,12 @@ const values = $derived({
 			<option value="custom">Custom body</option>
 		</select>
 	</label>
+	{#if draft.isChat}
+		<label class="check">
+			<input type="checkbox" class="checkbox" bind:checked={draft.isGrouped}>
+			<span>Combine the messages of an outage</span>
+		</label>
+	{/if}
 	{#if draft.body !== null}
 		<label class="field">
 			<span>Body (JSON)</span>
