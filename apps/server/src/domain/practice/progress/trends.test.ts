@@ -61,20 +61,20 @@ function shareOf(verdicts: string[], { carry, change, daysPerWeek, weeks = 8 }: 
 }
 
 it.each([
-	{ daysPerWeek: 1, carry: 0.5, weeks: 8 },
-	{ daysPerWeek: 5, carry: 0, weeks: 8 },
-	{ daysPerWeek: 5, carry: 0.5, weeks: 4 },
-	{ daysPerWeek: 5, carry: 0.5, weeks: 8 },
-	{ daysPerWeek: 7, carry: 0.5, weeks: 16 },
-])("never finds a change in four of five unchanged people: %j", (course) => {
-	expect(shareOf(["higher", "lower"], { ...course, change: 0 })).toBeLessThanOrEqual(0.21);
+	{ daysPerWeek: 1, carry: 0.5, weeks: 8, limit: 0.12 },
+	{ daysPerWeek: 5, carry: 0, weeks: 8, limit: 0.04 },
+	{ daysPerWeek: 5, carry: 0.5, weeks: 4, limit: 0.14 },
+	{ daysPerWeek: 5, carry: 0.5, weeks: 8, limit: 0.21 },
+	{ daysPerWeek: 7, carry: 0.5, weeks: 16, limit: 0.19 },
+])("rarely finds a change in unchanged people: %j", (course) => {
+	expect(shareOf(["higher", "lower"], { ...course, change: 0 })).toBeLessThanOrEqual(course.limit);
 });
 
 it.each([
-	["higher", 0.85],
-	["lower", -0.85],
-])("says %s for most people whose coherence changes by 20 points", (verdict, change) => {
-	expect(shareOf([verdict], { daysPerWeek: 5, carry: 0.5, change })).toBeGreaterThanOrEqual(0.68);
+	["higher", 0.85, 0.71],
+	["lower", -0.85, 0.68],
+])("says %s for most people whose coherence changes by 20 points", (verdict, change, limit) => {
+	expect(shareOf([verdict], { daysPerWeek: 5, carry: 0.5, change })).toBeGreaterThanOrEqual(limit);
 });
 
 it("gives the means of the first and the last sessions, and no values before the fourth week", () => {
