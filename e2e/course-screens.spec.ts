@@ -49,7 +49,7 @@ test("eight weeks fit one screen and one sheet, which has only what its reader m
 		[page, /Plan: 10 minutes.*5 days/],
 	] as const) {
 		await reader.goto(`/progress?person=${client.id}`);
-		await expect(reader.getByTestId("progress-days")).toContainText("Measured in 1 of 2 meetings");
+		await expect(reader.getByTestId("progress-days")).toContainText("Attended 1 of 2 meetings");
 		const text = await printed(reader);
 		expect(text).toMatch(
 			/^Progress of Client\s+Tuesday group.*34 days of practice in 8 weeks.*Higher than.*Better afterwards in 31 of 34/s,
@@ -157,4 +157,47 @@ test("Home and Progress open without the server, and keep nothing for the next p
 	await button(phone, "Sign out without deleting").click();
 	await phone.waitForURL((url) => url.pathname !== "/settings");
 	expect(await stored(phone)).not.toContain("sensocto:own:week");
+});
+
+test("a meeting without a sensor counts, and a host's open pages follow the person", async ({
+	browser,
+	page,
+	platform,
+}) => {
+	const course = await Course.create(platform);
+	const client = await course.join(browser, "Unwell");
+	const sessions = `/api/rooms/${course.room.id}/sessions`;
+	await client.page.goto(`/rooms/${course.room.id}/session`);
+	await client.page.getByText("Just take part").click();
+	await client.page.getByTestId("send").click();
+	const [{ session }] = await Promise.all([
+		platform.api<{ session: { id: string } }>(sessions, "POST", { name: "Week 1", plan: [{ name: "Rest" }] }),
+		client.page.waitForResponse(/attendance$/),
+	]);
+	await platform.api(`${sessions}/${session.id}`, "PATCH", { ended: true });
+
+	const [home, people] = [await page.context().newPage(), await page.context().newPage()];
+	await home.goto("/?view=next");
+	await expect(home.getByRole("link", { name: "All people" })).toBeVisible();
+	await people.goto("/people");
+	await expect(people.getByText("Unwell")).toBeVisible();
+	await page.goto(`/progress?person=${client.id}`);
+	await expect(page.getByTestId("progress-days")).toContainText("Attended 1 of 1 meeting");
+	for (const daysAgo of [16, 9, 1]) await practised(client, daysAgo, undefined, { after: 1 });
+	for (const each of [home, people, page]) {
+		await each.evaluate(() => document.dispatchEvent(new Event("visibilitychange")));
+		await expect(each.getByText("Felt bad 3 times in a row")).toBeVisible();
+	}
+	await expect(page.locator("main section").first()).toContainText("Felt bad");
+});
+
+test("a group's room shows its overview after a slow response", async ({ browser, platform }) => {
+	const course = await Course.create(platform);
+	const { page } = await course.join(browser, "Slow", { serviceWorkers: "block" });
+	const held = Promise.withResolvers<void>();
+	await page.route(/practice-plans$/, (route) => held.promise.then(() => route.continue()));
+	await page.goto(`/rooms/${course.room.id}`);
+	await expect(page.getByText("No signals yet")).toBeVisible();
+	held.resolve();
+	await expect(page.getByTestId("group-overview")).toContainText("5 days a week");
 });

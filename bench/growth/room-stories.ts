@@ -85,6 +85,7 @@ const starting: Story = async ({ host, member, roomId }) => {
 	const { session } = await host.caller.post(`${at}/sessions`, { name: "Week", plan: PLAN });
 	const guided = `${at}/sessions/${session.id}`;
 	await host.caller.post(`${guided}/next`, { current: 0, phase: { name: "Talk" } });
+	await member.caller.put(`${guided}/attendance`);
 	await member.caller.put(`${guided}/pause`);
 	await member.caller.delete(`${guided}/pause`);
 	const { annotation } = await host.caller.post(`${at}/annotations`, {

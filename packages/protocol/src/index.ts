@@ -5,6 +5,7 @@ export { type AttributeName, readAttributeName } from "./attribute-name.ts";
 export * from "./attribute-update.ts";
 export * from "./backoff.ts";
 export * from "./backpressure.ts";
+export { badFeelingsOf, currentBadFeelings } from "./bad-feelings.ts";
 export * from "./base64.ts";
 export * from "./binary-frames.ts";
 export { BoundedMap } from "./bounded-map.ts";

@@ -79,6 +79,7 @@ export const RESTRICTED_ROUTES: Readonly<
 	"GET /api/rooms/:id/sessions": true,
 	"PATCH /api/rooms/:id/sessions/:session": ({ body }) => onlyControls(body),
 	"POST /api/rooms/:id/sessions/:session/next": true,
+	"PUT /api/rooms/:id/sessions/:session/attendance": true,
 	"PUT /api/rooms/:id/sessions/:session/pause": true,
 	"DELETE /api/rooms/:id/sessions/:session/pause": true,
 	"GET /api/search": true,

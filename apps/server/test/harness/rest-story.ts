@@ -227,6 +227,7 @@ async function roomStory(ask: Ask, ann: { token: string; id: string }): Promise<
 	});
 	const guided = `${at}/sessions/${session.id}`;
 	await ask("POST", `${guided}/next`, { body: { current: 0, phase: { name: "Talk" } } });
+	await ask("PUT", `${guided}/attendance`);
 	for (const method of ["PUT", "DELETE"]) await ask(method, `${guided}/pause`);
 	await ask("PATCH", guided, { body: { ended: true } });
 	for (const path of [`${at}/sessions`, "/api/sessions", `/api/sessions/${session.id}`])

@@ -110,6 +110,25 @@ it("adds people who start to share late, marks them as recorded, and widens no a
 	expect(await stranger.status(`/api/sessions/${id}`)).toBe(404);
 });
 
+it("shows that a member has joined only to them and the hosts, until they withdraw or leave", async () => {
+	const room = await host.room(ann, gil);
+	const { path } = await start(room.path, FREE);
+	const seenBy = async (caller: Caller) =>
+		(await caller.ok("GET", `${room.path}/sessions`)).sessions[0].attendees;
+	for (const each of [ann, gil, gil]) await each.ok("PUT", `${path}/attendance`);
+	await host.ok("PATCH", path, { ended: true });
+	expect((await host.send("PUT", `${path}/attendance`)).status).toBe(409);
+	expect((await seenBy(host)).sort()).toEqual([ann.id, gil.id].sort());
+	expect(await seenBy(gil)).toEqual([gil.id]);
+	expect((await ann.ok("GET", "/api/me/export")).attended_sessions).toHaveLength(1);
+
+	await gil.ok("POST", `${room.path}/leave`);
+	await ann.feed("ring", { heartrate: 60 });
+	await ann.ok("POST", `${room.path}/sensors/ring`);
+	await ann.ok("DELETE", `/api/sensors/ring/rooms/${room.id}`);
+	expect([await seenBy(host), await seenBy(ann)]).toEqual([undefined, [ann.id]]);
+});
+
 it("shows a request for a pause only to its author and the hosts", async () => {
 	const room = await host.room(ann, gil);
 	const { path } = await start(room.path, FREE);

@@ -245,3 +245,21 @@ it("restores all plans from a backup", { timeout: 180_000 }, async () => {
 		rmSync(folder, { recursive: true });
 	}
 });
+
+it("keeps the goal of each time, and shows a host none of the person's own", async () => {
+	const gil = await Caller.guest(server);
+	const room = await host.room(gil);
+	const personal = `${room.path}/members/${gil.id}`;
+	const setDays = (by: Caller, target: string, days_per_week: number) =>
+		by.ok("PUT", `${target}/practice-plan`, { ...plan(10), days_per_week });
+	const daysOf = ({ goals }: HostedPerson) => goals?.map(({ days_per_week }) => days_per_week);
+	await setDays(host, room.path, 3);
+	await setDays(host, room.path, 5);
+	await setDays(gil, "/api/me", 1);
+	await setDays(host, personal, 7);
+	await gil.ok("DELETE", "/api/me/practice-plan");
+	await host.ok("DELETE", `${personal}/practice-plan`);
+	await host.ok("DELETE", `${room.path}/practice-plan`);
+	expect(daysOf(await rowOf(host, gil))).toEqual([3, 5, 7, 5, null]);
+	expect(daysOf(await gil.ok("GET", "/api/me/practice-plan"))).toEqual([3, 5, 1, 7, 5, null]);
+});

@@ -11,6 +11,7 @@ import { callNow } from "../stores/call-now.svelte.ts";
 import { isPublicPage } from "../stores/navigation/route-match.ts";
 import { router } from "../stores/navigation/router.svelte.ts";
 import { session } from "../stores/session.svelte.ts";
+import { staleness } from "../stores/staleness.svelte.ts";
 import AccessGate from "./access-gate.svelte";
 import BottomBar from "./bottom-bar.svelte";
 import ConnectionBanner from "./connection-banner.svelte";
@@ -39,6 +40,7 @@ $effect(() => {
 });
 // The previous page may have created or joined a room, and a request during an outage has failed.
 $effect(() => {
+	staleness.ticks;
 	const id = userId;
 	if (id !== undefined && !isPublicPage(page) && !session.announced) untrack(() => void myRooms.refresh(id));
 });

@@ -22,6 +22,15 @@ export type PlanTarget =
 	| { readonly roomId: string; readonly personId: string | null }
 	| { readonly roomId: null; readonly personId: string };
 
+/** A plan that was replaced or deleted. */
+type PastPlan = StoredPlan & { readonly ended_at: string };
+
+/** Number of past plans that are kept for each target. */
+const MAX_PAST_PLANS = 50;
+
+const PERSON_ID = sql<
+	string | null
+>`coalesce(user_id::text, guest_id, ${SENSOR_PREFIX}::text || sensor_id)`.as("person_id");
 const KEY = sql`room_id, user_id, guest_id, sensor_id`;
 const IS_FOR_ALL = sql<boolean>`user_id is null and guest_id is null and sensor_id is null`;
 
@@ -50,7 +59,10 @@ export class PracticePlans {
 		const plan = stored.find((each) =>
 			each.room_id === null ? !isRestricted(who) : host_plans.includes(each),
 		);
-		return { plan: plan ?? null, host_plans };
+		const all = [...stored, ...(await this.pastOf(personId))];
+		const own = isRestricted(who) ? [] : all.filter(({ room_id }) => room_id === null);
+		const goals = goalsOf(personId, rooms, [...own, ...this.#visible(who, rooms, all)]);
+		return { plan: plan ?? null, host_plans, goals };
 	}
 
 	/** Returns the plans of these rooms that the caller may see, newest first. */
@@ -63,6 +75,17 @@ export class PracticePlans {
 	exportOf(personId: string): Promise<StoredPlan[]> {
 		const rooms = this.#context.store.of(personId);
 		return this.#read(sql`${isFor(personId)} or ${isIn(rooms)} and ${IS_FOR_ALL}`);
+	}
+
+	/** Like {@link inRooms}, for the plans that have ended. */
+	async pastInRooms(who: Identity, rooms: readonly Room[]): Promise<PastPlan[]> {
+		return this.#visible(who, rooms, await this.#readPast(isIn(rooms)));
+	}
+
+	/** Like {@link exportOf}, for the plans that have ended. */
+	pastOf(personId: string): Promise<PastPlan[]> {
+		const rooms = this.#context.store.of(personId);
+		return this.#readPast(sql`${isFor(personId)} or ${isIn(rooms)} and ${IS_FOR_ALL}`);
 	}
 
 	/**
@@ -78,6 +101,7 @@ export class PracticePlans {
 		const isGuestInRoom = sql`exists (
 			select from room_guests where room_id = ${roomId} and guest_id = ${guest_id} and role is not null for share)`;
 		const { numAffectedRows } = await sql`
+			${keepAsPast(isTarget(roomId, personId), plan)}
 			insert into practice_plans as stored (${KEY}, plan, set_at)
 			select ${roomId}::uuid, ${user_id}::uuid, ${guest_id}::text, ${sensor_id}::text,
 				${JSON.stringify(plan)}::jsonb, coalesce(${at ?? null}::timestamptz, now())
@@ -91,20 +115,18 @@ export class PracticePlans {
 	/** Deletes a plan, if there is one. @throws SensoctoError `not_in_room` */
 	async remove({ personId, roomId }: PlanTarget): Promise<void> {
 		this.#requireMember(roomId, personId);
-		await this.#kysely
-			.deleteFrom("practice_plans")
-			.where("room_id", roomId === null ? "is" : "=", roomId)
-			.where(personId === null ? IS_FOR_ALL : isFor(personId))
-			.execute();
+		const target = isTarget(roomId, personId);
+		await sql`${keepAsPast(target, null)} delete from practice_plans where ${target}`.execute(this.#kysely);
 	}
 
 	/** Copies a guest's plans to an account that has joined the guest's rooms. If both have a plan, the newer one stays. */
 	async transfer(guestId: string, userId: string): Promise<void> {
+		const isMoved = sql`guest_id = ${guestId}
+			and (room_id is null or room_id in (select room_id from room_memberships where user_id = ${userId}))`;
 		await sql`
+			with past as (update past_practice_plans set guest_id = null, user_id = ${userId} where ${isMoved})
 			insert into practice_plans as stored (room_id, user_id, plan, set_at)
-			select room_id, ${userId}::uuid, plan, set_at from practice_plans
-			where guest_id = ${guestId}
-				and (room_id is null or room_id in (select room_id from room_memberships where user_id = ${userId}))
+			select room_id, ${userId}::uuid, plan, set_at from practice_plans where ${isMoved}
 			on conflict (${KEY}) do update set plan = excluded.plan, set_at = excluded.set_at
 				where stored.set_at < excluded.set_at`.execute(this.#kysely);
 	}
@@ -114,18 +136,29 @@ export class PracticePlans {
 		const rows = await this.#kysely
 			.selectFrom("practice_plans")
 			.select(["room_id", "plan", "set_at"])
-			.select(
-				sql<string | null>`coalesce(user_id::text, guest_id, ${SENSOR_PREFIX}::text || sensor_id)`.as(
-					"person_id",
-				),
-			)
+			.select(PERSON_ID)
 			.where(condition)
 			.orderBy("set_at", "desc")
 			.execute();
 		return rows.map(({ plan, set_at, ...target }) => ({ ...plan, ...target, set_at: set_at.toISOString() }));
 	}
 
-	#visible(who: Identity, rooms: readonly Room[], plans: readonly StoredPlan[]): StoredPlan[] {
+	async #readPast(condition: RawBuilder<boolean>): Promise<PastPlan[]> {
+		const rows = await this.#kysely
+			.selectFrom("past_practice_plans")
+			.select(["room_id", "plan", "set_at", "ended_at", PERSON_ID])
+			.where(condition)
+			.orderBy("set_at", "desc")
+			.execute();
+		return rows.map(({ ended_at, plan, set_at, ...target }) => ({
+			...plan,
+			...target,
+			set_at: set_at.toISOString(),
+			ended_at: ended_at.toISOString(),
+		}));
+	}
+
+	#visible<Plan extends StoredPlan>(who: Identity, rooms: readonly Room[], plans: readonly Plan[]): Plan[] {
 		const byId = new Map<string | null, Room>(rooms.map((room) => [room.id, room]));
 		return plans.filter(({ person_id: personId, room_id }) => {
 			const room = byId.get(room_id);
@@ -164,6 +197,49 @@ export function plansFor(
 		return planOf(personId) ?? (isHost ? undefined : planOf(null));
 	});
 	return plans.filter((plan) => given.includes(plan));
+}
+
+/** Returns each change of a person's days per week, given the current and the past plans that the caller may see. */
+export function goalsOf(
+	personId: string,
+	rooms: readonly Room[],
+	all: readonly (StoredPlan & Partial<PastPlan>)[],
+): MyPlans["goals"] {
+	const plans = all
+		.filter(({ person_id, room_id }) =>
+			person_id === null ? rooms.some(({ id }) => id === room_id) : person_id === personId,
+		)
+		.sort((a, b) => b.set_at.localeCompare(a.set_at));
+	const changes = new Set(plans.flatMap(({ set_at, ended_at = set_at }) => [set_at, ended_at]).sort());
+	const goals: NonNullable<MyPlans["goals"]> = [];
+	for (const from of changes) {
+		const valid = plans.filter(
+			({ ended_at, set_at }) => set_at <= from && (ended_at === undefined || from < ended_at),
+		);
+		const given = plansFor(personId, rooms, valid);
+		const applying = valid.find((each) => each.room_id === null || given.includes(each));
+		const days_per_week = applying?.days_per_week ?? null;
+		if (days_per_week !== (goals.at(-1)?.days_per_week ?? null)) goals.push({ from, days_per_week });
+	}
+	return goals.length > 0 ? goals : undefined;
+}
+
+/** Returns a `with` clause that copies a target's plan to the past ones, unless a host saves it unchanged. */
+function keepAsPast(target: RawBuilder<boolean>, next: PracticePlan | null): RawBuilder<unknown> {
+	return sql`
+		with past as (
+			insert into past_practice_plans (${KEY}, plan, set_at, ended_at)
+			select ${KEY}, plan, set_at, now() from practice_plans
+			where ${target} and (room_id is null or plan <> ${JSON.stringify(next)}::jsonb)
+		), oldest as (
+			delete from past_practice_plans where id in (
+				select id from past_practice_plans where ${target} order by set_at desc offset ${MAX_PAST_PLANS - 1})
+		)`;
+}
+
+function isTarget(roomId: string | null, personId: string | null): RawBuilder<boolean> {
+	const isInRoom = roomId === null ? sql`room_id is null` : sql`room_id = ${roomId}`;
+	return sql`${isInRoom} and ${personId === null ? IS_FOR_ALL : isFor(personId)}`;
 }
 
 function columnsOf(personId: string | null): Record<"user_id" | "guest_id" | "sensor_id", string | null> {

@@ -84,6 +84,7 @@ export function reportsPart(
 	});
 	const people = new HostedPeople({
 		access,
+		attendees: sessions.attendees,
 		clock,
 		participants: sessions.participants,
 		plans: rooms.plans,

@@ -18,6 +18,7 @@ declare module "../../infrastructure/database/schema.ts" {
 		room_states: RoomStatesTable;
 		playlist_items: PlaylistItemsTable;
 		practice_plans: PracticePlansTable;
+		past_practice_plans: PracticePlansTable & { ended_at: Date };
 	}
 }
 

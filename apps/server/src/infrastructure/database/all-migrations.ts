@@ -112,6 +112,7 @@ import { runEndsMigration } from "./migrations/0550-run-ends.ts";
 import { acceptedOffersMigration } from "./migrations/0551-accepted-offers.ts";
 import { upgradeGateOf16Migration } from "./migrations/0560-upgrade-gate.ts";
 import { groupedWebhooksMigration } from "./migrations/0580-grouped-webhooks.ts";
+import { courseHistoryMigration } from "./migrations/0581-course-history.ts";
 
 /** Migrations by name. */
 export type Migrations = Readonly<
@@ -239,4 +240,5 @@ export const MIGRATIONS: Migrations = {
 	"0551-accepted-offers": { ...acceptedOffersMigration, isCompatible: true },
 	"0560-upgrade-gate": { ...upgradeGateOf16Migration, isCompatible: true },
 	"0580-grouped-webhooks": { ...groupedWebhooksMigration, isCompatible: true },
+	"0581-course-history": { ...courseHistoryMigration, isCompatible: true },
 };

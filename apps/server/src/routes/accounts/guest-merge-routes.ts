@@ -8,6 +8,7 @@ import { GUEST_COOKIE, type Guests } from "../../accounts/guests/guests.ts";
 import type { PracticePlans } from "../../domain/practice/practice-plans.ts";
 import type { PracticeRooms } from "../../domain/practice/practice-rooms.ts";
 import type { Quotas } from "../../domain/quotas/quotas.ts";
+import type { Attendees } from "../../domain/recordings/sessions/attendees.ts";
 import type { Joiner, Memberships } from "../../domain/rooms/memberships.ts";
 import type { Room } from "../../domain/rooms/room.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
@@ -26,6 +27,7 @@ export interface GuestMergeContext {
 	readonly guests: Pick<Guests, "byToken" | "remove">;
 	readonly guestStore: Pick<GuestUserStore, "save">;
 	readonly ownership: Pick<Ownership, "change" | "ownedBy">;
+	readonly attendees: Pick<Attendees, "transfer">;
 	readonly plans: Pick<PracticePlans, "transfer">;
 	readonly practice: Pick<PracticeRooms, "transfer">;
 	readonly quotas: Pick<Quotas, "receive">;
@@ -71,6 +73,7 @@ async function merge(context: GuestMergeContext, guestId: string, user: User): P
 	for (const room of store.of(guestId))
 		if (!room.members.has(user.id)) await joinAs(memberships, room, guestId, user.id);
 	await practice.transfer(guestId, user.id);
+	await context.attendees.transfer(guestId, user.id);
 	await context.plans.transfer(guestId, user.id);
 	for (const sensorId of ownership.ownedBy(guestId))
 		await ownership.change(sensorId, { owner: user.id, isSamePerson: true });

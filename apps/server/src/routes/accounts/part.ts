@@ -44,6 +44,7 @@ export function accountRoutesPart({ clock, config, parts }: Base, server: Server
 		reader: history.reader,
 	});
 	const linking = { authenticator, guests, guestStore, links, me };
+	const { attendees } = server.sessions;
 	const sessionEnd = (roomId: string): number | null => server.sessions.running.plannedEnd(roomId);
 	const phones = new PairedPhones({ ...moving, idResolver, sessionEnd, tokens, sharing: rooms.sharing });
 	const pairing = { audit, clock, me, phones, store: rooms.store };
@@ -80,7 +81,7 @@ export function accountRoutesPart({ clock, config, parts }: Base, server: Server
 		},
 		routes: async (app) => {
 			await viewerRoutes(app, { ownership, viewerTokens: accounts.viewerTokens });
-			await profileRoutes(app, { ...accounts, ownership, plans: rooms.plans });
+			await profileRoutes(app, { ...accounts, attendees, ownership, plans: rooms.plans });
 			rememberRoutes(app, {
 				canRemember,
 				endRevoked,
@@ -100,6 +101,7 @@ export function accountRoutesPart({ clock, config, parts }: Base, server: Server
 				...moving,
 				announceName: accounts.announceName,
 				quotas,
+				attendees,
 				memberships: rooms.memberships,
 				plans: rooms.plans,
 				practice: rooms.practice,

@@ -11,6 +11,7 @@ import type { Me } from "../../accounts/me.ts";
 import { person } from "../../accounts/users/person.ts";
 import type { UserStore } from "../../accounts/users/user-store.ts";
 import type { PracticePlans } from "../../domain/practice/practice-plans.ts";
+import type { Attendees } from "../../domain/recordings/sessions/attendees.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { RouteConfig, TypedApp } from "../../infrastructure/typed-app.ts";
 import { may } from "../../policy/may.ts";
@@ -23,7 +24,8 @@ interface ProfileRoutesContext {
 	readonly me: Me;
 	readonly users: UserStore;
 	readonly ownership: Ownership;
-	readonly plans: Pick<PracticePlans, "exportOf">;
+	readonly attendees: Pick<Attendees, "exportOf">;
+	readonly plans: Pick<PracticePlans, "exportOf" | "pastOf">;
 	/** Immediately closes the connections whose session or token is no longer valid. */
 	readonly endRevoked: () => Promise<void>;
 	/** Erases the data that other features store about a user. */
@@ -166,7 +168,12 @@ export async function profileRoutes(app: TypedApp, context: ProfileRoutesContext
 		},
 		async ({ identity }) => {
 			const account = await me.account(identity);
-			const data = { ...(await users.exportOf(account)), practice_plans: await plans.exportOf(account) };
+			const data = {
+				...(await users.exportOf(account)),
+				practice_plans: await plans.exportOf(account),
+				past_practice_plans: await plans.pastOf(account),
+				attended_sessions: await context.attendees.exportOf(account),
+			};
 			const isShown = (id: string): boolean => may(identity, "see past", ownership.resource(id));
 			const recordings = data.recordings.map((each) => ({ ...each, sensors: each.sensors.filter(isShown) }));
 			// The ID of another person's sensor can contain their name.

@@ -9,7 +9,7 @@ import { z } from "zod";
 import type { Sessions } from "../../domain/recordings/sessions/sessions.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
-import type { Identity } from "../../policy/identity.ts";
+import { type Identity, personOf } from "../../policy/identity.ts";
 
 /** Dependencies of {@link sessionRoutes}. */
 export interface SessionRoutesContext {
@@ -73,7 +73,7 @@ export async function sessionRoutes(
 		},
 		async ({ identity, params: { id } }) => {
 			const room = store.get(id);
-			const all = await sessions.inRoom(identity, room.id);
+			const all = await sessions.withAttendees(identity, room);
 			// The practice of the demo's people is stored in their group's room, but is none of its sessions.
 			return { sessions: room.roomKind === "practice" ? all : all.filter(({ is_practice }) => !is_practice) };
 		},
@@ -138,6 +138,18 @@ export async function sessionRoutes(
 		},
 		async ({ params: { id, session } }) => {
 			await sessions.remove(id, session);
+			return { ok: true };
+		},
+	);
+
+	app.put(
+		"/api/rooms/:id/sessions/:session/attendance",
+		{
+			config: { permission: "room:take part", audit: { exempt: "own data" } },
+			schema: { summary: "Record that I have joined a running session", tags, params, response: done },
+		},
+		async ({ identity, params: { id, session } }) => {
+			await sessions.attend(id, session, personOf(identity)?.id ?? (await me.account(identity)));
 			return { ok: true };
 		},
 	);

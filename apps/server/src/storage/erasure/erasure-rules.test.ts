@@ -27,6 +27,7 @@ const DELETED_WITH_ROW: Record<string, string> = {
 	ingest_sessions: "run_ends session",
 	message_mappings: "topic path attribute_id unit",
 	owned_connectors: "name",
+	past_practice_plans: "plan",
 	practice_plans: "plan",
 	recordings: "name phases",
 	removals: "attribute_id",

@@ -57,6 +57,7 @@ export const ERASURE_RULES = {
 		"room_sensors.sensor_id": DELETE,
 		"sensor_grants.sensor_id": DELETE,
 		"practice_plans.sensor_id": DELETE,
+		"past_practice_plans.sensor_id": DELETE,
 		"computed_sources.sensor_id": DELETE,
 		"computed_sources.source_ids": `update computed_sources
 			set source_ids = array(select case when id = any($1) then '' else id end from unnest(source_ids) id)

@@ -120,7 +120,7 @@ $effect(() => {
 	<span class="sr-only">{label}</span>
 	<div class="lungs" class:breathing={isBreathing} data-testid="ring-breath" bind:this={lungs}></div>
 	{#if hasPulse && prefersReducedMotion.current}
-		<b class="number" aria-hidden="true">{numberText(pulse!, 0)}</b>
+		<b class="number" data-numbers aria-hidden="true">{numberText(pulse!, 0)}</b>
 	{:else if hasPulse}
 		<div class="heart" data-testid="ring-heart" bind:this={heart}></div>
 	{/if}

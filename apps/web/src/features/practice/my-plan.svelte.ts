@@ -2,6 +2,7 @@ import type { MyPlans, PracticePlan, Resonance, Rhythm, StoredPlan } from "@sens
 import { ApiError } from "../../api/api-error.ts";
 import { deviceStorage } from "../../api/browser-storage.ts";
 import { person } from "../../stores/account/me.svelte.ts";
+import { staleness } from "../../stores/staleness.svelte.ts";
 import { PRESETS } from "../rooms/surfaces/pacer/rhythms.ts";
 import { remembered } from "../sensing/remembered.ts";
 import { planApi } from "./plan-api.ts";
@@ -34,6 +35,10 @@ export class MyPlan {
 	get plan(): PracticePlan {
 		const { days_per_week, minutes, rhythm } = this.#applying ?? defaultPlan();
 		return { days_per_week, minutes, rhythm };
+	}
+
+	get goals(): MyPlans["goals"] {
+		return this.#saved.goals;
 	}
 
 	/** The room whose host has set the plan that applies. */
@@ -74,9 +79,19 @@ export class MyPlan {
 		this.#synchronise();
 	}
 
-	/** Sends an unconfirmed change, and loads the plans and the resonance rate. */
-	refresh(): void {
-		this.#synchronise();
+	/** Sends an unconfirmed change, and loads the plans and the resonance rate, until the calling effect ends. */
+	keepCurrent(): void {
+		$effect(() => {
+			staleness.ticks;
+			this.#synchronise();
+		});
+		$effect(() => {
+			staleness.returns;
+			this.#loadResonance();
+		});
+	}
+
+	#loadResonance(): void {
 		practiceApi.resonance().then(
 			(resonance) => this.#save({ resonance }),
 			// The stored rate still applies.
@@ -114,7 +129,9 @@ export class MyPlan {
 	}
 
 	#save(change: Partial<Saved>): void {
-		this.#saved = { ...this.#saved, ...change };
+		// A response omits `goals` if there are none.
+		const goals = "plan" in change ? change.goals : this.#saved.goals;
+		this.#saved = { ...this.#saved, ...change, goals };
 		deviceStorage.setJson(this.#key, this.#saved);
 	}
 }

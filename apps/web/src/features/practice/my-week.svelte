@@ -7,10 +7,10 @@ import { practisedText } from "./plan-text.ts";
 import { progressHref } from "./practice-api.ts";
 import WeekDays from "./week-days.svelte";
 
-/** The card with the user's last 7 days. It loads them again whenever `revision` changes. */
-const { goal, revision }: { goal: number | null; revision: number } = $props();
+/** The card with the user's last 7 days. */
+const { goal }: { goal: number | null } = $props();
 
-const week = new OwnWeek(() => revision);
+const week = new OwnWeek();
 const personId = $derived(person.me?.id ?? "");
 
 // The link to Progress must also work after the connection is lost. After a failure, the earlier copy remains.

@@ -2,6 +2,7 @@ import type { HostedPerson } from "@sensocto/protocol/schemas";
 import { person } from "../../stores/account/me.svelte.ts";
 import { ownCache } from "../../stores/account/own-cache.ts";
 import { session } from "../../stores/session.svelte.ts";
+import { staleness } from "../../stores/staleness.svelte.ts";
 import { outbox } from "./outbox/outbox.svelte.ts";
 import { startOf } from "./outbox/stored-practice.ts";
 import { practiceApi } from "./practice-api.ts";
@@ -27,10 +28,9 @@ export class OwnWeek {
 	#recent = $derived(ownCache.get<RecentSessions>(this.#personId, "week"));
 	#nowMs = $state(session.serverNow());
 
-	/** @param revision the days are loaded again when its result changes */
-	constructor(revision: () => number = () => 0) {
+	constructor() {
 		$effect(() => {
-			revision();
+			staleness.ticks;
 			outbox.arrivals;
 			const stop = new AbortController();
 			// The cached days remain, and the connection banner reports the server's absence.

@@ -1,10 +1,8 @@
 <script lang="ts">
 import Bell from "@lucide/svelte/icons/bell";
 import Sliders from "@lucide/svelte/icons/sliders-horizontal";
-import { untrack } from "svelte";
 import { ApiError } from "../../api/api-error.ts";
 import { person } from "../../stores/account/me.svelte.ts";
-import { session } from "../../stores/session.svelte.ts";
 import { BODY_SOURCES } from "../../stores/source-quality.ts";
 import { counted } from "../../text/counted.ts";
 import { roundedText } from "../../text/number-text.ts";
@@ -34,9 +32,6 @@ let isChanging = $state(false);
 /** Before a first practice, the choice of a source is on the card, and afterwards under Options. */
 const asksForSources = meeting.sources.length === 0 && isFirst("practice");
 let wantsResting = $state(false);
-/** Increases when the plan and the week may have changed. A phone keeps Home open for days. */
-let revision = $state(0);
-let wasOffline = false;
 
 const { sources } = $derived(meeting);
 const { plan, rhythm } = $derived(mine);
@@ -49,16 +44,7 @@ const summary = $derived(
 );
 const origin = $derived(mine.roomId === null ? "" : `Plan from ${planOriginText(mine.roomId)}`);
 
-$effect(() => {
-	revision;
-	mine.refresh();
-});
-$effect(() => {
-	if (session.state === "waiting") wasOffline = true;
-	if (session.state !== "open" || !wasOffline) return;
-	wasOffline = false;
-	untrack(() => revision++);
-});
+$effect(() => mine.keepCurrent());
 
 function toggle(id: SourceId): void {
 	meeting.sources = sources.includes(id) ? sources.filter((each) => each !== id) : [...sources, id];
@@ -81,8 +67,6 @@ function startResting(): void {
 	if (hasHeart) starter.prepare("Resting reading", [{ name: "Rest", duration_s: RESTING_S, paced: false }]);
 }
 </script>
-
-<svelte:document onvisibilitychange={() => !document.hidden && revision++} />
 
 <section
 	class="card-surface vstack content-start gap-3 p-4"
@@ -110,7 +94,7 @@ function startResting(): void {
 </section>
 <!-- These arrive late, and must not move Start under the user's finger. -->
 <PausedSharing class="card-surface px-4 py-3" />
-<MyWeek goal={plan.days_per_week} {revision} />
+<MyWeek goal={plan.days_per_week} />
 
 {#snippet sourceChoice()}
 	<fieldset class="cluster min-w-0 gap-2">

@@ -30,6 +30,7 @@ export const sessionApi = {
 		rest.request(pathOf(session), { method: "PATCH", body: { paused } }),
 	end: (session: SessionKey) => rest.request(pathOf(session), { method: "PATCH", body: { ended: true } }),
 	remove: (session: SessionKey) => rest.request(pathOf(session), { method: "DELETE" }),
+	attend: (session: SessionKey) => rest.request(pathOf(session, "/attendance"), { method: "PUT" }),
 	setPause: (session: SessionKey, isWanted: boolean) =>
 		rest.request(pathOf(session, "/pause"), { method: isWanted ? "PUT" : "DELETE" }),
 };

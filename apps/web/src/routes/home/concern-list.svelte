@@ -12,7 +12,7 @@ import Unplug from "@lucide/svelte/icons/unplug";
 import UserX from "@lucide/svelte/icons/user-x";
 import Wind from "@lucide/svelte/icons/wind";
 import X from "@lucide/svelte/icons/x";
-import type { SensorSummary } from "@sensocto/protocol";
+import { MINUTE_MS, type SensorSummary } from "@sensocto/protocol";
 import { untrack } from "svelte";
 import NoticeRow from "../../features/alerts/notice-row.svelte";
 import { ThresholdList } from "../../features/alerts/thresholds/threshold-list.svelte.ts";
@@ -22,6 +22,7 @@ import { usage } from "../../stores/account/usage.svelte.ts";
 import { directory } from "../../stores/directory.svelte.ts";
 import { pulse } from "../../stores/pulse.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
+import { staleness } from "../../stores/staleness.svelte.ts";
 import { counted } from "../../text/counted.ts";
 import { concerns } from "../../tiles/attention-list.ts";
 import { dismissed } from "../../tiles/dismissed.svelte.ts";
@@ -78,10 +79,18 @@ $effect(() => {
 	const id = hostId;
 	// The demo's sessions appear only some seconds after the first start.
 	demo.last;
+	staleness.returns;
 	if (id === undefined) return;
 	const leaving = new AbortController();
 	untrack(() => void peopleConcerns.refresh(id, leaving.signal));
-	return () => leaving.abort();
+	const timer = setInterval(
+		() => document.hidden || peopleConcerns.refreshIfChanged(id, leaving.signal),
+		MINUTE_MS,
+	);
+	return () => {
+		clearInterval(timer);
+		leaving.abort();
+	};
 });
 
 function dismiss(items: readonly AttentionItem[]): void {

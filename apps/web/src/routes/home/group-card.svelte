@@ -5,16 +5,15 @@ import { daysText } from "../../features/practice/plan-text.ts";
 import { readRoomCourse } from "../../features/practice/room-course.ts";
 import { roomHref } from "../../features/rooms/room-api.ts";
 import { reportHref, screenHref } from "../../features/sessions/session-api.ts";
+import { Current } from "../../stores/current.svelte.ts";
 import { counted } from "../../text/counted.ts";
-import { Loaded } from "../../ui/loaded.svelte.ts";
 import Invite from "../room/invite.svelte";
 
 /** One of a host's groups. */
 const { room }: { room: RoomView } = $props();
 
 const roomId = $derived(room.id);
-const load = () => new Loaded(readRoomCourse(roomId, undefined));
-let course = $derived(load());
+const course = new Current(() => readRoomCourse(roomId, undefined));
 const plan = $derived(course.value?.plan);
 const lastMeeting = $derived(course.value?.lastMeeting);
 const facts = $derived([
@@ -42,7 +41,7 @@ const facts = $derived([
 		<p class="text-soft">{facts.join(" · ")}</p>
 	</div>
 	<div class="cluster gap-2 pt-2 phone:w-full phone:pt-0 phone:*:flex-auto">
-		<PlanButton rooms={[room]} onchange={() => (course = load())} />
+		<PlanButton rooms={[room]} onchange={course.reload} />
 		<Invite {room} buttonClass="btn" />
 		<a class="btn btn-primary w-30 phone:w-auto" href={screenHref(roomId)} aria-label="Join {room.name}"
 			>Join</a

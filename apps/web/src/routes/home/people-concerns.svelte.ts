@@ -39,6 +39,14 @@ class PeopleConcerns {
 		return this.#hasFailed;
 	}
 
+	/** Reads results only if the list has changed, because people see each reading of their results in their access log. */
+	async refreshIfChanged(hostId: string, signal: AbortSignal): Promise<void> {
+		const people = await practiceApi.people().then(followedPeople, () => undefined);
+		if (signal.aborted || this.#isComputing) return;
+		if (this.#hasFailed || JSON.stringify(people) !== JSON.stringify(this.people))
+			await this.refresh(hostId, signal);
+	}
+
 	/** Reads the list, and then the results of the people who have a current one. */
 	async refresh(hostId: string, signal: AbortSignal): Promise<void> {
 		this.#hasFailed = false;

@@ -53,9 +53,10 @@ function feelingReasons(summary: ProgressSummary | undefined): Reason[] {
 }
 
 function attendanceReasons(person: HostedPerson, nowMs: number): Reason[] {
-	const { follow_up, last_session } = person;
-	if (follow_up?.is_absent && last_session !== null)
-		return [{ kind: "absent", text: `Absent since ${dayText(last_session.from)}` }];
+	const { follow_up, last_attended_at, last_session } = person;
+	const seenAt = [last_attended_at, last_session?.from].filter(Boolean).sort().at(-1);
+	if (follow_up?.is_absent && seenAt !== undefined)
+		return [{ kind: "absent", text: `Absent since ${dayText(seenAt)}` }];
 	if (!isBehind(person, nowMs)) return [];
 	const days = daysPractised(person, nowMs);
 	return [{ kind: "behind", text: `Behind the plan: ${days} of ${follow_up?.days_due} days` }];

@@ -9,27 +9,26 @@ import { roomHref } from "../../features/rooms/room-api.ts";
 import RoomFilter from "../../features/rooms/room-filter.svelte";
 import { personColors } from "../../lenses/people/sensor-colors.ts";
 import { myRooms } from "../../stores/account/my-rooms.svelte.ts";
+import { Current } from "../../stores/current.svelte.ts";
 import { directory } from "../../stores/directory.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
+import { staleness } from "../../stores/staleness.svelte.ts";
 import { counted } from "../../text/counted.ts";
 import { word } from "../../text/word.ts";
 import EmptyState from "../../ui/empty-state.svelte";
-import { Loaded } from "../../ui/loaded.svelte.ts";
 import Loading from "../../ui/loading.svelte";
 import { ORDERS, sortPeople } from "./people-order.ts";
 import PersonLine from "./person-line.svelte";
 import type { PersonSummary } from "./person-summary.ts";
 import { RowSummaries } from "./row-summaries.svelte.ts";
 
-const people = new Loaded(practiceApi.people());
-/** The list after a change of plan. The first one stays on the screen meanwhile. */
-let reloaded = $state.raw<Loaded<HostedPerson[]>>();
+const people = new Current(() => practiceApi.people());
 const summaries = new RowSummaries();
 onDestroy(() => summaries.load([]));
 
 const { hosted } = $derived(myRooms);
-const all = $derived(reloaded?.value ?? people.value ?? []);
+const all = $derived(people.value ?? []);
 const search = $derived(router.query.get("q") ?? "");
 const roomId = $derived(router.query.get("room"));
 const planRooms = $derived(hosted.filter(({ id }) => roomId === null || id === roomId));
@@ -46,6 +45,11 @@ const colors = $derived.by(() => {
 	return untrack(() => personColors(ids, directory.sensors));
 });
 
+$effect(() => {
+	all;
+	staleness.returns;
+	untrack(() => summaries.reload(shown));
+});
 // The order can depend on the summaries, so their arrival must not start another load.
 $effect(() => {
 	matching;
@@ -105,7 +109,7 @@ function roomsOf({ room_ids }: HostedPerson): string {
 				</select>
 			</label>
 			{#if planRooms.length > 0}
-				<PlanButton rooms={planRooms} onchange={() => (reloaded = new Loaded(practiceApi.people()))} />
+				<PlanButton rooms={planRooms} onchange={people.reload} />
 			{/if}
 		</div>
 		<div class="list card-surface @container px-2 py-1">

@@ -32,6 +32,12 @@ export class RowSummaries {
 		if (!this.#isLoading) void this.#loadAll();
 	}
 
+	/** Loads these rows again. Their summaries stay until the new ones have arrived. */
+	reload(rows: readonly HostedPerson[]): void {
+		this.#requested.clear();
+		this.load(rows);
+	}
+
 	async #loadAll(): Promise<void> {
 		this.#isLoading = true;
 		for (let count = FIRST_ROWS; ; count = MAX_SUMMARIES) {

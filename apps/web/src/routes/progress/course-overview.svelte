@@ -1,5 +1,6 @@
 <script lang="ts">
-import type { HostedPerson, ProgressEntry, Trends } from "@sensocto/protocol/schemas";
+import type { RoomView } from "@sensocto/protocol";
+import type { GuidedSession, HostedPerson, ProgressEntry, Trends } from "@sensocto/protocol/schemas";
 import type { Snippet } from "svelte";
 import { conditionsText } from "../../features/practice/condition-texts.ts";
 import { courseWeeks, within } from "../../features/practice/course-weeks.ts";
@@ -9,14 +10,12 @@ import { daysText, planText } from "../../features/practice/plan-text.ts";
 import type { ProgressMeasure } from "../../features/practice/progress-measures.ts";
 import TrendSentence from "../../features/practice/trend-sentence.svelte";
 import { mainMeasure } from "../../features/practice/trend-text.ts";
-import { sessionApi } from "../../features/sessions/session-api.ts";
 import { person } from "../../stores/account/me.svelte.ts";
-import { isHostOf, myRooms } from "../../stores/account/my-rooms.svelte.ts";
+import type { Current } from "../../stores/current.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
 import { counted } from "../../text/counted.ts";
 import { dateText } from "../../text/date-text.ts";
-import { Loaded } from "../../ui/loaded.svelte.ts";
-import { attendanceOf } from "./course-summary.ts";
+import { attendanceOf, goalOf } from "./course-summary.ts";
 import DaysChart from "./days-chart.svelte";
 import FeelingsCard from "./feelings-card.svelte";
 import ResultChart from "./result-chart.svelte";
@@ -27,6 +26,11 @@ interface Props {
 	hosted: HostedPerson | undefined;
 	/** The paced sessions and the resting readings. */
 	all: readonly ProgressEntry[];
+	/** The person's groups, and their sessions. */
+	rooms: readonly RoomView[];
+	meetings: Current<GuidedSession[]>;
+	/** The number of bad feelings for which Home lists the person, or 0. */
+	badFeelings: number;
 	/** The sessions of the main kind, oldest first, with their measures and trends. */
 	compared: readonly ProgressEntry[];
 	measures: readonly ProgressMeasure[];
@@ -36,16 +40,18 @@ interface Props {
 }
 
 /** A person's days of practice, main result and feelings. It prints on one page. It needs at least one session. */
-const { personId, hosted, all, compared, measures, trends, children }: Props = $props();
+const { personId, hosted, all, rooms, meetings, badFeelings, compared, measures, trends, children }: Props =
+	$props();
 
 const isOwn = $derived(personId === person.me?.id);
 const mine = $derived(isOwn ? new MyPlan(personId) : undefined);
-$effect(() => mine?.refresh());
+$effect(() => mine?.keepCurrent());
 const plan = $derived(mine ? { ...mine.plan, rhythm: mine.rhythm } : hosted?.plan);
 
 const pauses = $derived(hosted?.practice_pauses ?? []);
+const joined = $derived(meetings.value?.filter(({ attendees }) => attendees?.includes(personId)) ?? []);
 const weeks = $derived(
-	courseWeeks(isOwn ? [...all, ...practiceOnDevice()] : all, pauses, session.serverNow()),
+	courseWeeks([...all, ...joined, ...(isOwn ? practiceOnDevice() : [])], pauses, session.serverNow()),
 );
 const period = $derived({ from: weeks[0]!.from, until: weeks.at(-1)!.until });
 const practice = $derived(within(period, all).filter(({ is_practice }) => is_practice));
@@ -54,12 +60,8 @@ const paced = $derived(practice.filter(({ pacing }) => !pacing.is_resting));
 const minutes = $derived(Math.round(paced.reduce((sum, { pacing }) => sum + pacing.duration_s, 0) / 60));
 const seesPractice = $derived(isOwn || days > 0 || hosted?.shares_practice === true);
 
-const rooms = $derived(
-	(myRooms.all ?? []).filter((room) => (isOwn ? !isHostOf(room) : hosted?.room_ids.includes(room.id))),
-);
-const meetings = $derived(new Loaded(Promise.all(rooms.map(({ id }) => sessionApi.inRoom(id)))));
 const { attended, held, paused } = $derived(
-	attendanceOf(personId, within(period, meetings.value?.flat() ?? []), pauses),
+	attendanceOf(personId, within(period, meetings.value ?? []), pauses),
 );
 
 const measure = $derived(
@@ -81,19 +83,22 @@ function daysTitle(): string {
 		<p>Plan: {[planText(plan), daysText(plan)].join(" · ")}</p>
 	{/if}
 </div>
+{#if badFeelings > 0}
+	<FeelingsCard entries={practice} {weeks} {badFeelings} />
+{/if}
 <section class="card-surface px-4 py-3" data-testid="progress-days">
 	<h2>{daysTitle()}</h2>
 	<p class="text-sm text-soft">
 		{[
 			minutes > 0 && counted(minutes, "minute"),
-			held > 0 && `Measured in ${attended} of ${counted(held, "meeting")}`,
+			held > 0 && `Attended ${attended} of ${counted(held, "meeting")}`,
 			paused > 0 && `${counted(paused, "meeting")} during a pause`,
 		]
 			.filter(Boolean)
 			.join(" · ")}
 	</p>
 	{#if seesPractice}
-		<DaysChart {weeks} goal={plan?.days_per_week ?? null} />
+		<DaysChart {weeks} goals={weeks.map((week) => goalOf(week, (mine ?? hosted)?.goals))} />
 	{/if}
 </section>
 <div
@@ -116,7 +121,9 @@ function daysTitle(): string {
 			</p>
 		{/if}
 	</section>
-	<FeelingsCard entries={practice} {weeks} />
+	{#if badFeelings === 0}
+		<FeelingsCard entries={practice} {weeks} />
+	{/if}
 </div>
 <div class="vstack gap-3.5 print:hidden">
 	{@render children()}
@@ -130,6 +137,6 @@ function daysTitle(): string {
 <p class="remark not-print:hidden">
 	{meetings.error
 		? "The meetings could not be loaded."
-		: "A meeting counts only if a measurement from it is available."}
+		: "A meeting counts if the person joined it or was measured in it."}
 	Not a medical device. This page describes measurements, and claims no effect on health.
 </p>

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { attendanceOf, feelingChanges } from "./course-summary.ts";
+import { attendanceOf, feelingChanges, goalOf } from "./course-summary.ts";
 
 it("compares feelings only where both answers exist", () => {
 	const feelings = [
@@ -37,4 +37,20 @@ it("counts a day's sessions as one meeting, and distinguishes a pause from an ab
 		paused: 1,
 		held: 4,
 	});
+});
+
+it("gives each week the goal that applied for most of it, and none before the first plan", () => {
+	const day = (n: number) => Date.UTC(2026, 0, n);
+	const goal = (n: number, days_per_week: number | null) => ({
+		from: new Date(day(n)).toISOString(),
+		days_per_week,
+	});
+	const goals = [goal(13, 3), goal(20, 5), goal(29, null)];
+	expect([0, 7, 14, 21, 28].map((n) => goalOf({ from: day(n), until: day(n + 7) }, goals))).toEqual([
+		null,
+		3,
+		3,
+		5,
+		null,
+	]);
 });

@@ -1,5 +1,5 @@
-import type { GuidedSession, ProgressEntry } from "@sensocto/protocol/schemas";
-import { overlaps, type Pause } from "../../features/practice/course-weeks.ts";
+import type { GuidedSession, MyPlans, ProgressEntry } from "@sensocto/protocol/schemas";
+import { overlaps, type Pause, type Period } from "../../features/practice/course-weeks.ts";
 
 /** Counts the sessions with both answers, and those after which the person felt better or worse. */
 export function feelingChanges(
@@ -15,10 +15,16 @@ export function feelingChanges(
 	};
 }
 
-type Meeting = Pick<GuidedSession, "from" | "participants" | "room_id" | "to">;
+/** Returns the days per week that applied in the middle of a week, or else at its end. */
+export function goalOf({ from, until }: Period, goals: MyPlans["goals"] = []): number | null {
+	const at = (ms: number) => goals.findLast((goal) => Date.parse(goal.from) < ms)?.days_per_week;
+	return at((from + until) / 2) ?? at(until) ?? null;
+}
+
+type Meeting = Pick<GuidedSession, "attendees" | "from" | "participants" | "room_id" | "to">;
 
 /**
- * Counts the finished meetings, those in which a person was measured, and those that they may have attended unseen. A room's
+ * Counts the finished meetings, those that a person joined or was measured in, and those that they may have attended unseen. A room's
  * sessions on one day are one meeting.
  */
 export function attendanceOf(
@@ -28,7 +34,8 @@ export function attendanceOf(
 ): Record<"attended" | "held" | "paused", number> {
 	const count = (some: readonly Meeting[]): number =>
 		new Set(some.map(({ from, room_id }) => room_id + new Date(from).toDateString())).size;
-	const hasPerson = ({ participants }: Meeting): boolean =>
+	const hasPerson = ({ attendees = [], participants }: Meeting): boolean =>
+		attendees.includes(personId) ||
 		participants.some(
 			({ sensors, user_id }) => user_id === personId || sensors.some((id) => `sensor:${id}` === personId),
 		);

@@ -3,9 +3,12 @@ import type { CourseWeek } from "../../features/practice/course-weeks.ts";
 import { counted } from "../../text/counted.ts";
 import { dayText } from "../../text/date-text.ts";
 
-/** One bar per week with its days of practice, and the plan's goal as a line. */
-const { weeks, goal }: { weeks: readonly CourseWeek[]; goal: number | null } = $props();
+/** One bar per week with its days of practice, and that week's goal as a line. */
+const { weeks, goals }: { weeks: readonly CourseWeek[]; goals: readonly (number | null)[] } = $props();
 
+const changes = $derived(
+	goals.filter((goal) => goal !== null).filter((goal, index, all) => goal !== all[index - 1]),
+);
 const share = (days: number): string => `${(100 * days) / 7}%`;
 
 function textOf({ from, pausedDays, practisedDays }: CourseWeek): string {
@@ -20,11 +23,9 @@ function textOf({ from, pausedDays, practisedDays }: CourseWeek): string {
 	role="img"
 	aria-label={weeks.map(textOf).join("; ")}
 >
-	{#if goal !== null}
-		<div class="absolute inset-x-0 border-t border-dashed border-muted" style:bottom={share(goal)}></div>
-	{/if}
-	{#each weeks as week (week.from)}
-		<div class="relative flex min-w-0 flex-1 flex-col items-center justify-end" title={textOf(week)}>
+	{#each weeks as week, index (week.from)}
+		{@const goal = goals[index]}
+		<div class="relative isolate flex min-w-0 flex-1 flex-col items-center justify-end" title={textOf(week)}>
 			{#if week.pausedDays > 0}
 				<div class="bar paused-days" style:height={share(week.pausedDays)}></div>
 			{/if}
@@ -32,6 +33,12 @@ function textOf({ from, pausedDays, practisedDays }: CourseWeek): string {
 				<div class="bar practised" style:height={share(week.practisedDays)}>{week.practisedDays}</div>
 			{:else if week.pausedDays === 0}
 				<span class="text-caption">0</span>
+			{/if}
+			{#if goal}
+				<div
+					class="absolute inset-x-0 -z-1 border-t border-dashed border-muted"
+					style:bottom={share(goal)}
+				></div>
 			{/if}
 		</div>
 	{/each}
@@ -41,8 +48,10 @@ function textOf({ from, pausedDays, practisedDays }: CourseWeek): string {
 	{#if weeks.some(({ pausedDays }) => pausedDays > 0)}
 		<span class="hstack gap-1.5"><i class="paused-days size-3"></i>Paused</span>
 	{/if}
-	{#if goal !== null}
-		<span class="hstack gap-1.5"><i class="w-4 border-t border-dashed border-muted"></i>Plan: {goal}</span>
+	{#if changes.length > 0}
+		<span class="hstack gap-1.5"
+			><i class="w-4 border-t border-dashed border-muted"></i>Plan: {changes.join(" → ")}</span
+		>
 	{/if}
 </div>
 

@@ -6,8 +6,14 @@ import { feelingText } from "../../features/practice/feeling-text.ts";
 import { dayText } from "../../text/date-text.ts";
 import { feelingChanges } from "./course-summary.ts";
 
+interface Props {
+	entries: readonly ProgressEntry[];
+	weeks: readonly Period[];
+	badFeelings?: number;
+}
+
 /** Each week's mean feeling before and after a practice. It renders nothing without an answer. */
-const { entries, weeks }: { entries: readonly ProgressEntry[]; weeks: readonly Period[] } = $props();
+const { entries, weeks, badFeelings = 0 }: Props = $props();
 
 function meanOf(week: Period, when: keyof Feeling): number | undefined {
 	const answers = within(week, entries).flatMap(({ feeling }) => feeling?.[when] ?? []);
@@ -39,6 +45,9 @@ function textOf({ after, before, from }: (typeof points)[number]): string {
 {#if points.length > 0}
 	<section class="card-surface flex flex-col px-4 py-3" data-testid="progress-feelings">
 		<h2>Feelings</h2>
+		{#if badFeelings > 0}
+			<p class="font-semibold text-warn">Felt bad {badFeelings} times in a row</p>
+		{/if}
 		{#if answered > 0}
 			<p class="text-sm text-soft">
 				{worse === 0

@@ -1,6 +1,7 @@
 <script lang="ts">
-import { kindsOf, likeSessions } from "@sensocto/protocol";
-import type { HostedPerson, ProgressEntry } from "@sensocto/protocol/schemas";
+import { currentBadFeelings, kindsOf, likeSessions } from "@sensocto/protocol";
+import type { ProgressEntry } from "@sensocto/protocol/schemas";
+import { untrack } from "svelte";
 import { ApiError } from "../../api/api-error.ts";
 import { isDemoPerson } from "../../api/demo-names.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
@@ -16,17 +17,18 @@ import ProgressChart from "../../features/practice/progress-chart.svelte";
 import { measuresFor, restingMeasures, valuesOf } from "../../features/practice/progress-measures.ts";
 import TrendSentence from "../../features/practice/trend-sentence.svelte";
 import { MAX_FOR_RANGE, MIN_FOR_RANGE } from "../../features/practice/usual-range.ts";
-import { reportHref } from "../../features/sessions/session-api.ts";
+import { reportHref, sessionApi } from "../../features/sessions/session-api.ts";
 import { person } from "../../stores/account/me.svelte.ts";
-import { myRooms } from "../../stores/account/my-rooms.svelte.ts";
+import { isHostOf, myRooms } from "../../stores/account/my-rooms.svelte.ts";
 import { ownCache } from "../../stores/account/own-cache.ts";
+import { Current } from "../../stores/current.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
+import { staleness } from "../../stores/staleness.svelte.ts";
 import { dateText, dayText } from "../../text/date-text.ts";
 import { numberText } from "../../text/number-text.ts";
 import { word } from "../../text/word.ts";
 import EmptyState from "../../ui/empty-state.svelte";
-import { Loaded } from "../../ui/loaded.svelte.ts";
 import Loading from "../../ui/loading.svelte";
 import { isPausedNow } from "../people/shared-week.ts";
 import CourseOverview from "./course-overview.svelte";
@@ -49,10 +51,17 @@ const exampleId = $derived(isOwn && hasNoOwnSessions ? demo.examplePersonId : un
 const personId = $derived(exampleId ?? chosenId);
 const isMe = $derived(personId === myId);
 /** The list has the names of people without results, and distinguishes namesakes. */
-const people = $derived(isMe ? undefined : new Loaded(practiceApi.people()));
-/** The list after a change of a plan. The earlier list stays until it has arrived. */
-let reloaded = $state.raw<Loaded<HostedPerson[]>>();
-const hosted = $derived((reloaded?.value ?? people?.value)?.find(({ id }) => id === personId));
+const people = new Current(() => (isMe ? undefined : practiceApi.people()));
+const hosted = $derived(people.value?.find(({ id }) => id === personId));
+const ownSessions = new Current(() => (isMe ? practiceApi.recentSessions() : undefined));
+/** Changes with the person's sessions and with what they share. */
+const outline = $derived(JSON.stringify(isMe ? ownSessions.value : hosted));
+let knownOutline: string | undefined;
+let changes = $state(0);
+$effect(() => {
+	if (knownOutline !== undefined && outline !== knownOutline) untrack(() => changes++);
+	knownOutline = outline;
+});
 
 /** The last response. The server may have to analyse the sessions first, so their list grows page by page. */
 let loaded = $state.raw<{ personId: string; course?: Course; soFar?: readonly ProgressEntry[] }>();
@@ -63,10 +72,21 @@ const course = $derived(
 	current?.course ?? (personId && isUnreachable ? ownCache.get<Course>(personId, "course") : undefined),
 );
 /** Without the list of people, a paused week would look like a week without practice. */
-const isComplete = $derived(course !== undefined && (isMe || people?.value !== undefined));
+const isComplete = $derived(course !== undefined && (isMe || people.value !== undefined));
 const all = $derived(course ? [...course.paced.sessions, ...course.resting.sessions] : []);
 const latest = $derived(all.toSorted((a, b) => b.from.localeCompare(a.from))[0]);
-const isEmpty = $derived(isComplete && all.length === 0 && !(isMe && practiceOnDevice().length > 0));
+const rooms = $derived(
+	(myRooms.all ?? []).filter((room) => (isMe ? !isHostOf(room) : hosted?.room_ids.includes(room.id))),
+);
+// The string keeps a reload of the same rooms from repeating the requests.
+const roomIds = $derived(rooms.map(({ id }) => id).join());
+const meetings = new Current(async () =>
+	(await Promise.all(roomIds.split(",").filter(Boolean).map(sessionApi.inRoom))).flat(),
+);
+const hasAttended = $derived(meetings.value?.some(({ attendees }) => attendees?.includes(personId!)));
+const isEmpty = $derived(
+	isComplete && all.length === 0 && !hasAttended && !(isMe && practiceOnDevice().length > 0),
+);
 
 const defaultView = $derived(router.query.has("kind") || router.query.has("like") ? "measures" : "overview");
 const view = $derived(VIEWS.find(({ id }) => id === router.query.get("view"))?.id ?? defaultView);
@@ -117,6 +137,8 @@ async function load(who: string, signal: AbortSignal): Promise<void> {
 $effect(() => {
 	session.announced;
 	outbox.arrivals;
+	staleness.returns;
+	changes;
 	const stop = new AbortController();
 	if (personId !== undefined) void load(personId, stop.signal);
 	return () => stop.abort();
@@ -184,12 +206,15 @@ const hrefOf = (id: string): string =>
 		</div>
 	{/if}
 	{#if !isComplete}
-		<Loading problem={people?.error ? ApiError.from(people.error).message : problem}>Analysing …</Loading>
+		<Loading problem={people.error ? ApiError.from(people.error).message : problem}>Analysing …</Loading>
 	{:else if view === "overview" && !isEmpty}
 		<CourseOverview
 			personId={personId!}
 			{hosted}
 			{all}
+			{meetings}
+			{rooms}
+			badFeelings={isMe ? 0 : currentBadFeelings(course!.paced.sessions, session.serverNow())}
 			{compared}
 			measures={kind ? measures : []}
 			trends={kindTrends}
@@ -287,7 +312,7 @@ const hrefOf = (id: string): string =>
 
 {#snippet settings()}
 	{#if hosted && !isOwn}
-		<PersonPlan person={hosted} onchange={() => (reloaded = new Loaded(practiceApi.people()))} />
+		<PersonPlan person={hosted} onchange={people.reload} />
 	{/if}
 	{#if isOwn && otherRooms.length > 0}
 		<details class="card-surface px-4 open:pb-2 print:hidden">

@@ -1,6 +1,6 @@
 import { type RoomCourse, readRoomCourse } from "../../features/practice/room-course.ts";
 
-/** A room waits this long for its course, in ms. Its live signals need no database, and must open without one. */
+/** After this many ms, a room shows its live signals until its course arrives. They must open without a database. */
 const WAIT_MS = 3_000;
 
 /** Finds out whether a room is a group's, which opens with an overview instead of its signals. */
@@ -8,6 +8,10 @@ export class GroupCourse {
 	readonly #read: () => Promise<RoomCourse>;
 	#value = $state.raw<RoomCourse>();
 	#isLoading = $state(true);
+	/** Whether the first response had neither a plan nor a meeting. */
+	#isPlainRoom = false;
+	#requested = 0;
+	#received = 0;
 
 	constructor(roomId: string, userId: string | undefined) {
 		this.#read = () => readRoomCourse(roomId, userId);
@@ -25,13 +29,17 @@ export class GroupCourse {
 
 	/** Reads a group's course again. After a failure, the last one stays. */
 	async refresh(): Promise<void> {
-		if (this.#value !== undefined) this.#value = await this.#read().catch(() => this.#value);
+		if (this.#isPlainRoom) return;
+		const request = ++this.#requested;
+		const course = await this.#read().catch(() => undefined);
+		if (course === undefined || request < this.#received) return;
+		this.#received = request;
+		if (this.#value || course.plan || course.lastMeeting) this.#value = course;
+		this.#isPlainRoom = this.#value === undefined;
 	}
 
 	async #open(): Promise<void> {
-		const timeout = new Promise<undefined>((resolve) => setTimeout(resolve, WAIT_MS));
-		const course = await Promise.race([this.#read(), timeout]).catch(() => undefined);
-		if (course?.plan || course?.lastMeeting) this.#value = course;
+		await Promise.race([this.refresh(), new Promise((resolve) => setTimeout(resolve, WAIT_MS))]);
 		this.#isLoading = false;
 	}
 }

@@ -12,7 +12,7 @@ import { RoomSession } from "../../features/rooms/room-session.svelte.ts";
 import OwnSharing from "../../features/rooms/workspace/own-sharing.svelte";
 import Workspace from "../../features/rooms/workspace/workspace.svelte";
 import { remember, remembered } from "../../features/sensing/remembered.ts";
-import { screenHref } from "../../features/sessions/session-api.ts";
+import { screenHref, sessionApi } from "../../features/sessions/session-api.ts";
 import SessionNotice from "../../features/sessions/session-notice.svelte";
 import LensChips from "../../lenses/lens-chips.svelte";
 import { entriesByLens } from "../../lenses/lens-entries.ts";
@@ -22,6 +22,7 @@ import { person } from "../../stores/account/me.svelte.ts";
 import { callNow } from "../../stores/call-now.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
+import { staleness } from "../../stores/staleness.svelte.ts";
 import { word } from "../../text/word.ts";
 import { LAYOUT_PARAMETER, ViewLayout } from "../../tiles/layout/view-layout.svelte.ts";
 import { shareLimits } from "../../tiles/view-limits.ts";
@@ -83,6 +84,18 @@ $effect(() => {
 	if (live.end && meeting.roomId === roomId && !meeting.call) meeting.leave();
 });
 const sessionId = $derived(live.guided?.id);
+const attends = $derived(isOnStage && takesPart && !room?.is_practice);
+let attendedId: string | undefined;
+$effect(() => {
+	staleness.ticks;
+	const id = sessionId;
+	if (!attends || id === undefined || id === attendedId) return;
+	sessionApi.attend({ id, room_id: roomId }).then(
+		() => (attendedId = id),
+		// The next tick tries again.
+		() => {},
+	);
+});
 const sharesPulse = $derived(meeting.sensor?.view("pulse").isShared === true);
 $effect(() => {
 	const runningId = sessionId;
@@ -107,7 +120,9 @@ $effect(() => {
 	if (course?.value && asksForSignals) router.setQuery({ view: "signals" });
 });
 $effect(() => {
-	if (live.isIdle) untrack(() => void course?.refresh());
+	staleness.ticks;
+	live.isIdle;
+	untrack(() => course?.isLoading || void course?.refresh());
 });
 
 async function enter(): Promise<void> {

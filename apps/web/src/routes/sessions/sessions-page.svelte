@@ -6,11 +6,11 @@ import RoomFilter from "../../features/rooms/room-filter.svelte";
 import { screenHref, sessionApi } from "../../features/sessions/session-api.ts";
 import SessionList from "../../features/sessions/session-list.svelte";
 import { myRooms } from "../../stores/account/my-rooms.svelte.ts";
+import { Current } from "../../stores/current.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { counted } from "../../text/counted.ts";
 import { monthText } from "../../text/date-text.ts";
 import EmptyState from "../../ui/empty-state.svelte";
-import { Loaded } from "../../ui/loaded.svelte.ts";
 import Loading from "../../ui/loading.svelte";
 
 /** Number of sessions that are shown at first, and that Show more adds. */
@@ -26,12 +26,12 @@ async function read(roomIds: readonly string[]): Promise<GuidedSession[]> {
 const { hosted } = $derived(myRooms);
 // The string keeps a reload of the same rooms from repeating the requests.
 const hostedIds = $derived(myRooms.all && hosted.map(({ id }) => id).join());
-const sessions = $derived(
-	hostedIds === undefined ? undefined : new Loaded(read(hostedIds.split(",").filter(Boolean))),
+const sessions = new Current(() =>
+	hostedIds === undefined ? undefined : read(hostedIds.split(",").filter(Boolean)),
 );
-const problem = $derived(sessions?.error ? ApiError.from(sessions.error).message : myRooms.problem);
+const problem = $derived(sessions.error ? ApiError.from(sessions.error).message : myRooms.problem);
 const roomId = $derived(router.query.get("room"));
-const matching = $derived(sessions?.value?.filter(({ room_id }) => roomId === null || room_id === roomId));
+const matching = $derived(sessions.value?.filter(({ room_id }) => roomId === null || room_id === roomId));
 /** The room in which a new session would start, if that is clear. */
 const room = $derived(
 	roomId === null && hosted.length === 1 ? hosted[0] : hosted.find(({ id }) => id === roomId),

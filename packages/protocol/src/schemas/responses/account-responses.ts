@@ -120,6 +120,11 @@ export const personExportSchema = z.object({
 	practice_plans: z
 		.array(storedPlanSchema)
 		.describe("The user's own and personal plans, and those of their rooms."),
+	past_practice_plans: z.array(storedPlanSchema.extend({ ended_at: timeSchema })).optional(),
+	attended_sessions: z
+		.array(z.string())
+		.optional()
+		.describe("The ids of the meetings that the user has joined."),
 	message_mappings: z.array(messageMappingSchema.omit({ scope: true })),
 	thresholds: z.array(
 		z.object({

@@ -25,12 +25,21 @@ export const storedPlanSchema = practicePlanSchema.extend({
 
 export type StoredPlan = z.infer<typeof storedPlanSchema>;
 
+/** The history of a person's goal. */
+export const goalsSchema = z
+	.array(z.object({ from: z.iso.datetime(), days_per_week: z.int().nullable() }))
+	.optional()
+	.describe(
+		"The days per week that applied from each time on, oldest first. Absent if there never was a goal.",
+	);
+
 /** The plans of one person. */
 export const myPlansSchema = z.object({
 	plan: storedPlanSchema.nullable().describe("The one that applies: the newest of mine and `host_plans`."),
 	host_plans: z
 		.array(storedPlanSchema)
 		.describe("For each of my rooms, my personal plan or else the room's. Newest first."),
+	goals: goalsSchema,
 });
 
 export type MyPlans = z.infer<typeof myPlansSchema>;

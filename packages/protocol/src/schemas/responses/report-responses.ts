@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { feelingSchema } from "./finished-practice.ts";
-import { storedPlanSchema } from "./plan-responses.ts";
+import { goalsSchema, storedPlanSchema } from "./plan-responses.ts";
 import { annotationSchema } from "./room-responses.ts";
 import { sessionPhaseSchema } from "./session-responses.ts";
 
@@ -314,6 +314,11 @@ export const hostedPersonSchema = z.object({
 	plan: storedPlanSchema
 		.nullable()
 		.describe("The newest plan that your rooms give the person. It does not show their own changes."),
+	goals: goalsSchema,
+	last_attended_at: z.iso
+		.datetime()
+		.optional()
+		.describe("The start of the last meeting that the person joined, measured or not."),
 	follow_up: z
 		.object({
 			is_absent: z.boolean(),

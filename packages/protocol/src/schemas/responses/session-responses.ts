@@ -92,6 +92,10 @@ export const guidedSessionSchema = sessionProgressSchema.extend({
 			}),
 		)
 		.describe("Only the sensors whose history of the session the caller may read."),
+	attendees: z
+		.array(z.string())
+		.optional()
+		.describe("In a room's list: the ids of the members who joined. Only hosts get those of other people."),
 });
 
 export type GuidedSession = z.infer<typeof guidedSessionSchema>;

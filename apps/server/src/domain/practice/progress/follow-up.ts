@@ -23,7 +23,7 @@ export interface Client {
 /** The clients of one room. */
 export interface Group {
 	readonly clients: readonly Client[];
-	/** The start of the last finished session in which a client was measured. */
+	/** The start of the last finished session that a client attended. */
 	readonly lastMeetingAt: number | undefined;
 }
 
@@ -64,7 +64,7 @@ function isAbsent(
 	group: Group,
 	nowMs: number,
 ): boolean {
-	// A person who has never been measured may attend without a sensor.
+	// A person who has never been seen may attend without a device.
 	if (lastSessionAt === undefined || isPaused) return false;
 	// They may have practised until the end of a pause.
 	const seenAt = Math.max(joinedAt, lastSessionAt, practiceGrants.at(-1)?.from ?? 0);

@@ -7,13 +7,14 @@ import { toIso } from "../../../infrastructure/iso-time.ts";
 import type { Identity } from "../../../policy/identity.ts";
 import { hostsRoom, readsAllResults } from "../../../policy/may.ts";
 import type { PracticeGrant } from "../../../policy/rooms.ts";
+import type { Attendees, Visit } from "../../recordings/sessions/attendees.ts";
 import type { Participants } from "../../recordings/sessions/participants.ts";
 import type { ReportAccess } from "../../reports/report-access.ts";
 import { SENSOR_PREFIX } from "../../reports/subjects.ts";
 import type { Room } from "../../rooms/room.ts";
 import type { RoomStore } from "../../rooms/room-store.ts";
 import { gapsOf, phoneStops, subtractPeriods } from "../practice-pauses.ts";
-import { type PracticePlans, plansFor } from "../practice-plans.ts";
+import { goalsOf, type PracticePlans, plansFor } from "../practice-plans.ts";
 import { type Client, followUpsOf, type Group } from "./follow-up.ts";
 
 /** Sessions that started within this time are recent, in ms. */
@@ -25,9 +26,10 @@ const CONCURRENT_ROOMS = 4;
 /** Dependencies of {@link HostedPeople}. */
 export interface HostedPeopleContext {
 	readonly access: Pick<ReportAccess, "attendedBy" | "heldIn">;
+	readonly attendees: Pick<Attendees, "inRoom">;
 	readonly clock: Pick<Clock, "now">;
 	readonly participants: Pick<Participants, "names">;
-	readonly plans: Pick<PracticePlans, "inRooms">;
+	readonly plans: Pick<PracticePlans, "inRooms" | "pastInRooms">;
 	readonly store: Pick<RoomStore, "of" | "practiceRoomsOf">;
 	readonly summaryOf: (sensorId: string) => SensorSummary | undefined;
 }
@@ -68,6 +70,11 @@ export class HostedPeople {
 		}
 		const hosted = [...sought];
 		const plans = await this.#context.plans.inRooms(who, [...sought.keys()]);
+		const allPlans = [...plans, ...(await this.#context.plans.pastInRooms(who, [...sought.keys()]))];
+		const visits = new Map<Room, Visit[]>();
+		for (const [room] of hosted) visits.set(room, await this.#context.attendees.inRoom(who, room));
+		const oldestFirst = [...visits.values()].flat().sort((a, b) => a.from.getTime() - b.from.getTime());
+		const lastVisits = new Map(oldestFirst.map(({ from, personId }) => [personId, from]));
 		for (const id of roomsByPerson.keys())
 			for (const room of store.practiceRoomsOf(id)) if (readsAllResults(who, room)) sought.set(room, [id]);
 
@@ -80,7 +87,9 @@ export class HostedPeople {
 				practiceGrantsOf(id, room, byPerson.get(id) ?? []),
 				phoneStops(store.practiceRoomsOf(id)),
 			);
-		const groups = hosted.map(([room, ids]) => groupOf(room, ids, byPerson, planOf, visibleIn));
+		const groups = hosted.map(([room, ids]) =>
+			withVisits(groupOf(room, ids, byPerson, planOf, visibleIn), visits.get(room)!, lastVisits),
+		);
 		const followUps = followUpsOf(groups, clock.now());
 		const people = [...roomsByPerson].flatMap(([id, rooms]): HostedPerson[] => {
 			const attended = byPerson.get(id) ?? [];
@@ -98,6 +107,8 @@ export class HostedPeople {
 					shares_practice: isShared,
 					practice_pauses: pauses.map(({ from, until }) => ({ from: toIso(from), until: toIso(until) })),
 					plan: planOf(id) ?? null,
+					goals: goalsOf(id, rooms, allPlans),
+					last_attended_at: lastVisits.get(id)?.toISOString(),
 					follow_up: followUps.get(id) ?? null,
 					last_session: sessions[0] ?? null,
 					recent_sessions: sessions.filter(({ from }) => from >= recentFrom),
@@ -213,4 +224,23 @@ function groupOf(
 		.filter((each) => each.room === room && !each.isRunning && !each.session.is_practice)
 		.map(({ session }) => Date.parse(session.from));
 	return { clients, lastMeetingAt: meetings.sort((a, b) => b - a)[0] };
+}
+
+/** Adds the meetings that clients have joined without being measured. `visits` are those of the group's room, newest first. */
+function withVisits(
+	{ clients, lastMeetingAt }: Group,
+	visits: readonly Visit[],
+	lastVisits: ReadonlyMap<string, Date>,
+): Group {
+	const later = (ms: number | undefined, date: Date | undefined): number | undefined =>
+		date === undefined ? ms : Math.max(ms ?? 0, date.getTime());
+	const ids = new Set(clients.map(({ id }) => id));
+	const last = visits.find(({ isRunning, personId }) => !isRunning && ids.has(personId));
+	return {
+		clients: clients.map((each) => ({
+			...each,
+			lastSessionAt: later(each.lastSessionAt, lastVisits.get(each.id)),
+		})),
+		lastMeetingAt: later(lastMeetingAt, last?.from),
+	};
 }

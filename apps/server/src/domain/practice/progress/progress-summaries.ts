@@ -1,4 +1,10 @@
-import { CURRENT_RESULT_MS, MAX_SUMMARIES, MIN_MEASURED_PERCENT } from "@sensocto/protocol";
+import {
+	badFeelingsOf,
+	CURRENT_RESULT_MS,
+	currentBadFeelings,
+	MAX_SUMMARIES,
+	MIN_MEASURED_PERCENT,
+} from "@sensocto/protocol";
 import type { ProgressEntry, ProgressSummary, Trends } from "@sensocto/protocol/schemas";
 import type { Clock } from "@sensocto/supervision";
 import type { Identity } from "../../../policy/identity.ts";
@@ -11,8 +17,6 @@ import type { PersonProgress } from "./person-progress.ts";
 const GROUP_SIZE = MAX_SUMMARIES / 2;
 /** A summary has at least this many sessions, even if they are not recent. */
 const MIN_SESSIONS = 3;
-/** The highest answer to "How do you feel?" that is bad, and the number of those in a row that is a concern. */
-const BAD_FEELING = { max: 2, inARow: 3 };
 
 /** Dependencies of {@link ProgressSummaries}. */
 export interface ProgressSummariesContext {
@@ -96,21 +100,8 @@ export function concernsOf(
 	// A lower heart rate or breathing rate is no reason for concern.
 	if (trends?.measures.coherence.verdict === "lower" && isCurrent(trends.to))
 		concerns.push("lower_coherence");
-	const bad = badFeelingsOf(sessions);
-	if (bad.length >= BAD_FEELING.inARow && isCurrent(bad[0]!.from)) concerns.push("feeling_bad");
+	if (currentBadFeelings(sessions, nowMs) > 0) concerns.push("feeling_bad");
 	return concerns;
-}
-
-/** Returns the newest practices whose last answer was bad, up to the first better one. Those without an answer are skipped. */
-function badFeelingsOf(sessions: readonly ProgressEntry[]): ProgressEntry[] {
-	const bad: ProgressEntry[] = [];
-	for (const session of sessions) {
-		const answer = session.feeling?.after ?? session.feeling?.before;
-		if (answer === undefined) continue;
-		if (answer > BAD_FEELING.max) break;
-		bad.push(session);
-	}
-	return bad;
 }
 
 const hasVerdict = ({ pacing: { following, measured_percent } }: ProgressEntry): boolean =>

@@ -7,6 +7,7 @@ import { PracticeInbox } from "../../practice/inbox/practice-inbox.ts";
 import { PracticeReceipts } from "../../practice/inbox/practice-receipts.ts";
 import { PracticeSensors, type PracticeSensorsContext } from "../../practice/inbox/practice-sensors.ts";
 import type { Room } from "../../rooms/room.ts";
+import { Attendees } from "./attendees.ts";
 import { Participants, type ParticipantsContext } from "./participants.ts";
 import { RunningSessions } from "./running-sessions.ts";
 import { SessionEffects } from "./session-effects.ts";
@@ -41,7 +42,8 @@ export function sessionsPart({ clock, log, parts, retries }: Base, dependencies:
 	const participants = new Participants({ guests, ownership, registry, store, users });
 	const shared = { clock, participants, recordable, recordings, rows: recordings.rows, store };
 	const receipts = new PracticeReceipts(database.ref);
-	const sessions = new Sessions({ ...shared, ownership, receipts, phones: rooms.phones });
+	const attendees = new Attendees(database.ref);
+	const sessions = new Sessions({ ...shared, attendees, ownership, receipts, phones: rooms.phones });
 	const effects = new SessionEffects({ ...shared, annotations, identityOf, live, log });
 	const running = new RunningSessions({ clock, effects, isLeader: cluster.isLeader, recordings, retries });
 	const inbox = new PracticeInbox({
@@ -76,7 +78,7 @@ export function sessionsPart({ clock, log, parts, retries }: Base, dependencies:
 				},
 			},
 		},
-		{ inbox, participants, running, sessions },
+		{ attendees, inbox, participants, running, sessions },
 	);
 }
 

@@ -26,10 +26,12 @@ import {
 } from "../recording-rows.ts";
 import type { Recordings } from "../recordings.ts";
 import type { RecordingRow, SessionRow, StoredPhase } from "../tables.ts";
+import type { Attendees } from "./attendees.ts";
 import type { Participants } from "./participants.ts";
 
 /** Dependencies of {@link Sessions}. */
 export interface SessionsContext {
+	readonly attendees: Pick<Attendees, "add" | "inRoom">;
 	readonly clock: Clock;
 	readonly ownership: Pick<Ownership, "ownedBy">;
 	readonly participants: Participants;
@@ -101,6 +103,15 @@ export class Sessions {
 	/** Returns a room's sessions that the caller may see, newest first. */
 	inRoom(who: Identity, roomId: string): Promise<GuidedSession[]> {
 		return collect(this.heldIn(who, roomId));
+	}
+
+	/** Like {@link inRoom}, with the attendees whom the caller may see. */
+	async withAttendees(who: Identity, room: Room): Promise<GuidedSession[]> {
+		const visits = Map.groupBy(await this.#context.attendees.inRoom(who, room), ({ sessionId }) => sessionId);
+		return (await this.inRoom(who, room.id)).map((session) => {
+			const attendees = visits.get(session.id)?.map(({ personId }) => personId);
+			return { ...session, ...(attendees && { attendees }) };
+		});
 	}
 
 	/**
@@ -285,6 +296,14 @@ export class Sessions {
 	async setPause(roomId: string, id: string, person: RoomPerson, isWanted: boolean): Promise<void> {
 		await this.#requireInRoom(roomId, id);
 		await this.#context.rows.setPauseRequest(id, person, isWanted);
+	}
+
+	/** Records that a person has joined a running meeting. @throws SensoctoError `session_not_found`, `phase_ended` */
+	async attend(roomId: string, id: string, personId: string): Promise<void> {
+		const { attendees, clock, rows } = this.#context;
+		const row = sessionInRoom(await rows.find(id), roomId, id);
+		if (timelineOf(row, clock.now()).end !== null) throw new SensoctoError("phase_ended");
+		await attendees.add(row.id, personId);
 	}
 
 	async #requireInRoom(roomId: string, id: string): Promise<void> {
