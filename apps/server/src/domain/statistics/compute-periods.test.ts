@@ -50,6 +50,7 @@ function compute(
 		}),
 		readable: [{ from: 0, to: LIMITS.timestampMs }],
 		meter: undefined,
+		zone: "UTC",
 		maxGapMs: 2 * HOUR_MS,
 		digits: FLOAT8_DIGITS,
 		...options,
@@ -84,7 +85,7 @@ describe("a meter", () => {
 		["a reset", "resetting", [8, 9, 2, 3], 4, 1],
 		["jitter", "resetting", [10, 10, 9.9, 9.8, 9.9], 0, 0],
 	] as const)("handles %s", async (_, meter, values, increase, resets) => {
-		expect(await compute(spaced(MINUTE_MS, values), [0, 0], { meter })).toMatchObject([
+		expect(await compute(spaced(MINUTE_MS, values, START + HOUR_MS), [0, 0], { meter })).toMatchObject([
 			{ increase, resets, uncertain: false },
 		]);
 	});
@@ -109,14 +110,106 @@ describe("a meter", () => {
 			[...hourly(78, 2, 130, 0), ...hourly(80, 40, 180)],
 			[1, 2, 3],
 		],
-		["freezes, and then catches up", [...hourly(31, 49, 130, 0), ...hourly(80, 40, 180)], [3]],
-		["reads zero for two days", [...hourly(31, 49, 0, 0), ...hourly(80, 3, 180)], [3]],
+		["freezes, and then catches up", [...hourly(31, 49, 130, 0), ...hourly(80, 40, 180)], [1, 2, 3]],
+		["reads zero for two days", [...hourly(31, 49, 0, 0), ...hourly(80, 3, 180)], [1, 2, 3]],
+		["reads too much for some hours", [...hourly(31, 6, 180), ...hourly(37, 60, 137)], [1]],
+		[
+			"freezes for six hours around midnight",
+			[...hourly(31, 15, 131), ...hourly(46, 5, 145, 0), ...hourly(51, 60, 151)],
+			[1, 2],
+		],
 		["is reset during a gap", hourly(40, 40, 1), [1]],
 		["was switched off, and continues as before", hourly(80, 40, 130), []],
 		["catches up within the day", [...hourly(39, 1, 130), ...hourly(40, 40, 140)], []],
 	])("has the right uncertain days if it %s", async (_, later, expected) => {
 		const days = await compute([...hourly(0, 31, 100), ...later], [0, 4], { meter: "lifetime" });
 		expect(days.flatMap(({ uncertain }, day) => (uncertain ? day : []))).toEqual(expected);
+	});
+});
+
+it.each([
+	[20, false],
+	[21, true],
+])("marks a shower that starts with %i typical rises: %s", async (first, uncertain) => {
+	const samples = [
+		...hourly(0, 30, 100, 0),
+		...hourly(30, 11, 100 + first),
+		...hourly(41, 30, 110 + first, 0),
+	];
+	expect(await compute(samples, [1, 1], { meter: "lifetime" })).toMatchObject([{ uncertain }]);
+});
+
+it.each([[[1, 2, 3]], [[3]]])("counts the rain %j just before midnight", async (rain) => {
+	const samples = spaced(5 * MINUTE_MS, [...Array(288 - rain.length).fill(0), ...rain, 0, 0]);
+	expect(await compute(samples, [0, 0], { meter: "resetting" })).toMatchObject([
+		{ increase: 3, uncertain: false },
+	]);
+});
+
+describe("for a meter with an interval from seconds to a day", () => {
+	const DAYS = 7;
+	/** The share of a day's use until an hour. */
+	const SHAPES = {
+		steady: (hour: number) => hour / 24,
+		solar: (hour: number) => (1 - Math.cos(Math.PI * Math.min(1, Math.max(0, (hour - 8) / 9)))) / 2,
+	};
+	const devices = fc.record({
+		meter: fc.constantFrom("lifetime", "resetting"),
+		shape: fc.constantFrom("steady", "solar"),
+		sleeps: fc.boolean(),
+		stepS: fc.constantFrom(20, 60, 300, 1_200, 3_600, 10_800, 21_600, 43_200, 86_400),
+		totals: fc.array(fc.integer({ min: 10, max: 14 }), { minLength: DAYS, maxLength: DAYS }),
+	});
+	type Device = typeof devices extends fc.Arbitrary<infer Value> ? Value : never;
+
+	function logOf({ meter, shape, sleeps, stepS, totals }: Device): Sample[] {
+		const samples: Sample[] = [];
+		for (let ms = 0; ms < DAYS * DAY_MS; ms += stepS * 1_000) {
+			const [day, hour] = [Math.floor(ms / DAY_MS), (ms % DAY_MS) / HOUR_MS];
+			if (sleeps && shape === "solar" && stepS <= 3_600 && (hour < 7 || hour > 19)) continue;
+			const before = meter === "lifetime" ? totals.slice(0, day).reduce((a, b) => a + b, 40_000) : 0;
+			samples.push([START + ms, before + totals[day]! * SHAPES[shape](hour)]);
+		}
+		return samples;
+	}
+
+	async function check({ meter, shape, totals }: Device, samples: Sample[]): Promise<boolean[]> {
+		const days = await compute(samples, [0, 4], { meter });
+		// A day can lose the use of one maximum gap and one step, or of a sleep that starts early.
+		const tolerance = shape === "steady" ? 1.76 : 0.5;
+		for (const [day, { increase, uncertain }] of days.entries())
+			if (!uncertain) expect(Math.abs(increase! - totals[day]!), `day ${day}`).toBeLessThan(tolerance);
+		return days.map(({ uncertain }) => uncertain!);
+	}
+
+	it("a healthy one is not marked, unless it is read too rarely to show its total before a reset", () =>
+		fc.assert(
+			fc.asyncProperty(devices, async (device) => {
+				const marks = await check(device, logOf(device));
+				if (device.meter === "lifetime" || device.stepS <= 3_600) expect(marks).not.toContain(true);
+			}),
+			RUNS,
+		));
+
+	it("a total is right or marked after a fault", () => {
+		const faults = fc.constantFrom("zero", "spike", "outage");
+		const minutes = fc.constantFrom(1, 25, 90, 300, 1_200);
+		return fc.assert(
+			fc.asyncProperty(devices, faults, fc.nat(95), minutes, async (device, fault, quarter, length) => {
+				const samples = logOf(device);
+				const [from] = samples.find(([time]) => time >= START + 2 * DAY_MS + quarter * 15 * MINUTE_MS)!;
+				const until = from + (fault === "spike" ? 1 : length * MINUTE_MS);
+				const faulty = samples.flatMap(([time, value]): Sample[] => {
+					if (time < from || time >= until) return [[time, value]];
+					return fault === "outage" ? [] : [[time, fault === "zero" ? 0 : value + 900]];
+				});
+				// A resetting meter that reads zero for a whole day looks like one that was not used.
+				const used = faulty.filter(([, value]) => value > 0).map(([time]) => Math.floor(time / DAY_MS));
+				fc.pre(fault !== "zero" || device.meter === "lifetime" || new Set(used).size === DAYS);
+				await check(device, faulty);
+			}),
+			RUNS,
+		);
 	});
 });
 

@@ -1,4 +1,4 @@
-import { DAY_MS, HOUR_MS, LIMITS, MINUTE_MS, roundTo } from "@sensocto/protocol";
+import { HOUR_MS, LIMITS, MINUTE_MS, roundTo } from "@sensocto/protocol";
 import type { StatisticsPeriod } from "@sensocto/protocol/schemas";
 import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
 import { clipRanges } from "../../policy/grants.ts";
@@ -6,14 +6,14 @@ import type { MinuteReader } from "../../storage/history/read/minute-reader.ts";
 import type { TimeRange } from "../../storage/history/read/stored-hours.ts";
 import { type Boundary, boundaryText } from "./calendar.ts";
 import { Meter } from "./meter.ts";
-import type { MeterKind } from "./meter-readings.ts";
+import { type MeterKind, REACH_MS } from "./meter-readings.ts";
 import { PeriodTotals, type Totals } from "./period-totals.ts";
 
 /** Number of significant digits of a 64-bit float that remain reliable after many additions. */
 export const FLOAT8_DIGITS = 13;
 
 /** How far the rules for glitches and catch-ups look from a reading, taken together. */
-const METER_CONTEXT_MS = 3 * DAY_MS;
+const METER_CONTEXT_MS = 2 * REACH_MS;
 
 export type MinuteSource = Pick<MinuteReader, "findKnown" | "read">;
 
@@ -22,6 +22,7 @@ export interface PeriodOptions {
 	/** The times that the caller may read, in order. No other sample affects the result. */
 	readonly readable: readonly TimeRange[];
 	readonly meter: MeterKind | undefined;
+	readonly zone: string;
 	readonly maxGapMs: number;
 	/** Number of reliable significant digits in a sample. */
 	readonly digits: number;
@@ -32,10 +33,10 @@ export async function computePeriods(
 	source: MinuteSource,
 	options: PeriodOptions,
 ): Promise<StatisticsPeriod[]> {
-	const { boundaries, digits, maxGapMs, meter: kind, readable } = options;
+	const { boundaries, digits, maxGapMs, meter: kind, readable, zone } = options;
 	const edges = boundaries.map(({ ms }) => ms);
 	const totals = new PeriodTotals(edges, maxGapMs);
-	const meter = kind && new Meter(edges, { digits, kind, maxGapMs });
+	const meter = kind && new Meter(edges, { digits, kind, maxGapMs, zone });
 	for (const range of clipRanges(readable, await rangeToRead(source, options))) {
 		totals.interrupt();
 		await source.read(range, (minute) => {

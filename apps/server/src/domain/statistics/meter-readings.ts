@@ -1,6 +1,5 @@
-import { DAY_MS, MINUTE_MS } from "@sensocto/protocol";
+import { DAY_MS, HOUR_MS } from "@sensocto/protocol";
 import type { SignalStatistics } from "@sensocto/protocol/schemas";
-import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
 
 export type MeterKind = NonNullable<SignalStatistics["meter"]>;
 
@@ -13,73 +12,48 @@ export interface Readings {
 /** Number of readings that a loop processes before it lets other work run. */
 export const READINGS_PER_SLICE = 8_192;
 
-/** The time within which a return to the previous level cancels a fall or a rise. */
-const RETURN_MS: Readonly<Record<MeterKind, number>> = { lifetime: DAY_MS, resetting: 15 * MINUTE_MS };
+/** The lengths of a day at the changes of summer time. */
+export const SHORTEST_DAY_MS = DAY_MS - HOUR_MS;
+export const LONGEST_DAY_MS = DAY_MS + HOUR_MS;
 
-/** Number of later readings that can take back a rise. */
-const SPIKE_READINGS = 3;
+/** How far a rule looks from a reading. A meter that is read once a day needs several days. */
+export const REACH_MS = 3 * DAY_MS;
+
+/** Number of rises on one side of a reading from which the typical rise is taken. */
+export const COMPARED_RISES = 10;
 
 /** A resetting meter is reset if it falls below this share of its level. */
 const RESET_SHARE = 0.9;
-
-/** A smaller fall becomes the new level after this time. Otherwise, a day would depend on readings of any age. */
-const JITTER_MS = DAY_MS;
 
 /** Whether a lasting change from `level` to `value` is a reset. */
 export function isReset(kind: MeterKind, level: number, value: number): boolean {
 	return value < level && (kind === "lifetime" || value < RESET_SHARE * level);
 }
 
-/** Removes spikes, dips and jitter, in place. */
-export async function removeGlitches(readings: Readings, kind: MeterKind): Promise<void> {
-	const { times, values } = readings;
-	const returnMs = RETURN_MS[kind];
-	const highestAfter = slidingMaximum(readings, returnMs);
-	const isGlitch = (index: number, previous: number): boolean => {
-		const level = values[previous]!;
-		const value = values[index]!;
-		if (value >= level) return isSpike(readings, index, level, returnMs);
-		if (highestAfter(index) >= level) return true;
-		return !isReset(kind, level, value) && times[index]! - times[previous]! <= JITTER_MS;
-	};
-	let kept = 0;
-	for (let index = 0; index < times.length; index++) {
-		if (index % READINGS_PER_SLICE === 0) await yieldIfBusy();
-		if (kept > 0 && isGlitch(index, kept - 1)) continue;
-		times[kept] = times[index]!;
-		values[kept] = values[index]!;
-		kept++;
+/** Returns the nearest rises before (-1) or after (1) the step that ends at a reading. */
+export function risesBeside({ times, values }: Readings, index: number, direction: -1 | 1): number[] {
+	const rises: number[] = [];
+	for (let at = index + direction; at > 0 && at < times.length; at += direction) {
+		if (rises.length === COMPARED_RISES || Math.abs(times[at]! - times[index]!) > REACH_MS) break;
+		const rise = values[at]! - values[at - 1]!;
+		if (rise > 0) rises.push(rise);
 	}
-	times.length = kept;
-	values.length = kept;
+	return rises;
 }
 
-function isSpike({ times, values }: Readings, index: number, level: number, returnMs: number): boolean {
-	const last = Math.min(index + SPIKE_READINGS, times.length - 1);
-	for (let later = index + 1; later <= last && times[later]! - times[index]! <= returnMs; later++)
-		if (values[later]! >= level && values[later]! < values[index]!) return true;
-	return false;
+/** Returns the upper quartile. The median would be too low for a fast meter, whose steps within and between minutes alternate. */
+export function typicalOf(rises: readonly number[]): number | undefined {
+	return rises.toSorted((a, b) => a - b)[Math.floor(0.75 * (rises.length - 1))];
 }
 
-/**
- * Returns a function that finds the highest value within `spanMs` after a reading, for ascending indices. Searching
- * anew for each reading would take quadratic time on a signal that keeps falling.
- */
-function slidingMaximum({ times, values }: Readings, spanMs: number): (index: number) => number {
-	/** From `head` on, the indices of the readings that are higher than all later ones in the span. */
-	const peaks: number[] = [];
-	let head = 0;
-	let next = 0;
-	return (index) => {
-		while (head < peaks.length && peaks[head]! <= index) head++;
-		for (
-			next = Math.max(next, index + 1);
-			next < times.length && times[next]! - times[index]! <= spanMs;
-			next++
-		) {
-			while (peaks.length > head && values[peaks.at(-1)!]! <= values[next]!) peaks.pop();
-			peaks.push(next);
-		}
-		return head < peaks.length ? values[peaks[head]!]! : Number.NEGATIVE_INFINITY;
-	};
+/** Returns the number of leading items that pass a test, by binary search. No later item may pass it. */
+export function countWhile<Item>(items: readonly Item[], passes: (item: Item) => boolean): number {
+	let low = 0;
+	let high = items.length;
+	while (low < high) {
+		const middle = (low + high) >> 1;
+		if (passes(items[middle]!)) low = middle + 1;
+		else high = middle;
+	}
+	return low;
 }

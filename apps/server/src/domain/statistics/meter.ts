@@ -2,18 +2,13 @@ import { roundTo } from "@sensocto/protocol";
 import type { StatisticsPeriod } from "@sensocto/protocol/schemas";
 import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
 import type { Minute } from "../../storage/history/hours/minute-summaries.ts";
-import { findCatchUp } from "./catch-up.ts";
-import {
-	isReset,
-	type MeterKind,
-	READINGS_PER_SLICE,
-	type Readings,
-	removeGlitches,
-} from "./meter-readings.ts";
+import type { TimeRange } from "../../storage/history/read/stored-hours.ts";
+import { findCatchUp, findFalseRise, isDoubtfulJump } from "./catch-up.ts";
+import { GlitchFilter, type GlitchOptions } from "./glitch-filter.ts";
+import { isDoubtfulGap } from "./meter-gaps.ts";
+import { countWhile, isReset, READINGS_PER_SLICE, type Readings } from "./meter-readings.ts";
 
-interface MeterOptions {
-	readonly kind: MeterKind;
-	readonly maxGapMs: number;
+interface MeterOptions extends GlitchOptions {
 	/** Number of reliable significant digits in a reading. */
 	readonly digits: number;
 }
@@ -38,7 +33,7 @@ type MeterResult = Pick<StatisticsPeriod, "increase" | "resets" | "uncertain">;
 export class Meter {
 	readonly #options: MeterOptions;
 	readonly #periods: readonly MeterPeriod[];
-	readonly #readings: Readings = { times: [], values: [] };
+	#readings: Readings = { times: [], values: [] };
 
 	/** @param edges the start of each period and the end of the last one, in ms */
 	constructor(edges: readonly number[], options: MeterOptions) {
@@ -61,17 +56,19 @@ export class Meter {
 	}
 
 	async finish(): Promise<MeterResult[]> {
-		await removeGlitches(this.#readings, this.#options.kind);
+		this.#readings = await new GlitchFilter(this.#readings, this.#options, (range) =>
+			this.#mark(range),
+		).run();
 		const { times } = this.#readings;
 		const periods = this.#periods;
 		let first = 0;
 		for (let index = 1; index < times.length; index++) {
 			if (index % READINGS_PER_SLICE === 0) await yieldIfBusy();
 			while (first < periods.length && periods[first]!.to <= times[index - 1]!) first++;
-			let end = first;
-			for (; end < periods.length && periods[end]!.from < times[index]!; end++)
+			for (let end = first; end < periods.length && periods[end]!.from < times[index]!; end++)
 				this.#addStep(periods[end]!, index);
-			this.#markCatchUp(index, end);
+			this.#checkRise(index);
+			this.#checkFall(index);
 		}
 		return periods.map((period) => ({
 			increase: period.hasSteps ? period.increase + this.#increaseOfRun(period) : null,
@@ -99,8 +96,7 @@ export class Meter {
 			period.runStart = level;
 			period.runEnd = level;
 		}
-		const risesAcrossBoundary = value > level && (from < period.from || to > period.to);
-		if (to - from > maxGapMs && (value < level || risesAcrossBoundary)) period.uncertain = true;
+		if (to - from > maxGapMs && isDoubtfulGap(this.#readings, index, kind, period)) period.uncertain = true;
 		if (to > period.to) return;
 		if (value < level) {
 			const wasReset = isReset(kind, level, value);
@@ -111,21 +107,34 @@ export class Meter {
 		period.runEnd = value;
 	}
 
-	/** @param started the number of periods that start before the reading */
-	#markCatchUp(index: number, started: number): void {
+	#checkRise(index: number): void {
+		const { kind, maxGapMs } = this.#options;
 		const { times, values } = this.#readings;
 		if (values[index]! <= values[index - 1]!) return;
-		const catchUp = findCatchUp(this.#readings, index, this.#options.kind, this.#options.maxGapMs);
-		if (catchUp === undefined) return;
-		// A standstill can be longer than the readings around a request, so only the periods of a gap are marked too.
-		const from = catchUp.gapFrom ?? times[index - 1]!;
-		for (let at = started - 1; at >= 0 && this.#periods[at]!.to > from; at--) {
-			const period = this.#periods[at]!;
-			const containsAll = period.from <= catchUp.stillSince && times[index]! <= period.to;
-			// A lifetime meter that returns from zero adds its whole reading, which is wrong in any period.
-			const isFromZero = this.#options.kind === "lifetime" && values[index - 1] === 0;
-			if (!containsAll || isFromZero) period.uncertain = true;
-		}
+		const to = times[index]!;
+		if (isDoubtfulJump(this.#readings, index, kind)) this.#mark({ from: times[index - 1]!, to });
+		const from = findCatchUp(this.#readings, index, kind, maxGapMs);
+		if (from === undefined) return;
+		for (const period of this.#overlapping({ from, to }))
+			if (from < period.from || to > period.to) period.uncertain = true;
+	}
+
+	#checkFall(index: number): void {
+		const { times, values } = this.#readings;
+		if (this.#options.kind !== "lifetime" || values[index]! >= values[index - 1]!) return;
+		const from = findFalseRise(this.#readings, index);
+		if (from !== undefined) this.#mark({ from, to: times[index]! });
+	}
+
+	#mark(range: TimeRange): void {
+		for (const period of this.#overlapping(range)) period.uncertain = true;
+	}
+
+	#overlapping({ from, to }: TimeRange): readonly MeterPeriod[] {
+		const periods = this.#periods;
+		const first = countWhile(periods, (period) => period.to <= from);
+		const end = countWhile(periods, (period) => period.from < to);
+		return periods.slice(first, end);
 	}
 
 	/** Returns the difference as between decimal numbers: 0.1 for 40 000.1 and 40 000. */

@@ -39,6 +39,7 @@ export async function readStatistics(
 			boundaries,
 			meter,
 			readable,
+			zone,
 			maxGapMs: maxGapS * 1_000,
 			digits,
 		});

@@ -39,13 +39,18 @@ export const measureTitles = (): Record<Measure, string> => ({
 	increase: "Increase",
 });
 
-export function rowsOf({ every, periods }: SignalStatistics): Row[] {
+export function rowsOf({ every, meter, periods }: SignalStatistics): Row[] {
 	// A period's start is already in local time.
 	const format = new Intl.DateTimeFormat(reader().locale, { ...LABELS[every], timeZone: "UTC" });
+	// A meter counts between its readings, so one that sleeps or is read rarely is complete with its usual coverage.
+	const coverages = periods.filter(({ count }) => count > 0).map(({ coverage }) => coverage);
+	const usual = meter && coverages.length > 2 ? coverages.sort((a, b) => a - b)[coverages.length >> 1]! : 1;
+	const isIncomplete = ({ count, coverage }: StatisticsPeriod): boolean =>
+		coverage < FULL_COVERAGE * (count > 0 ? usual : 1);
 	return periods.map((period) => ({
 		label: format.format(Date.parse(`${period.from.slice(0, 19)}Z`)),
-		notes: notesOf(period),
-		isDoubtful: period.uncertain === true || period.coverage < FULL_COVERAGE,
+		notes: notesOf(period, isIncomplete(period)),
+		isDoubtful: period.uncertain === true || isIncomplete(period),
 		hasReset: Boolean(period.resets),
 	}));
 }
@@ -82,11 +87,11 @@ function timesHours(unit: string): string {
 	return /^([mkM]?[WA])?$/.test(unit) ? `${unit}h` : `${unit}·h`;
 }
 
-function notesOf({ count, coverage, resets, uncertain }: StatisticsPeriod): string[] {
+function notesOf({ count, coverage, resets, uncertain }: StatisticsPeriod, isIncomplete: boolean): string[] {
 	const notes: string[] = [];
 	if (uncertain) notes.push("Uncertain");
 	if (resets) notes.push(resets === 1 ? "Meter reset" : `Meter reset ${resets} times`);
 	if (count === 0 && coverage === 0) notes.push("No data");
-	else if (coverage < FULL_COVERAGE) notes.push(`Coverage ${Math.floor(100 * coverage)} %`);
+	else if (isIncomplete) notes.push(`Coverage ${Math.floor(100 * coverage)} %`);
 	return notes;
 }

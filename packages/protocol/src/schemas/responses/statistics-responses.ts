@@ -15,7 +15,10 @@ export const statisticsPeriodSchema = z.object({
 	coverage: z.number().describe("Share of the period in which the value is known, from 0 to 1."),
 	increase: value.optional().describe("For a meter: the sum of its steps."),
 	resets: z.int().optional().describe("For a meter: the number of resets."),
-	uncertain: z.boolean().optional().describe("For a meter: whether an outage may have changed the increase."),
+	uncertain: z
+		.boolean()
+		.optional()
+		.describe("For a meter: whether an outage or a fault may have changed the increase."),
 });
 
 /** The statistics of one signal in consecutive periods. */
