@@ -79,10 +79,11 @@ const rooms = $derived(
 	(myRooms.all ?? []).filter((room) => (isMe ? !isHostOf(room) : hosted?.room_ids.includes(room.id))),
 );
 // The string keeps a reload of the same rooms from repeating the requests.
-const roomIds = $derived(rooms.map(({ id }) => id).join());
-const meetings = new Current(async () =>
-	(await Promise.all(roomIds.split(",").filter(Boolean).map(sessionApi.inRoom))).flat(),
-);
+const roomIds = $derived(isMe || people.value ? rooms.map(({ id }) => id).join() : undefined);
+const meetings = new Current(() => {
+	const lists = roomIds?.split(",").filter(Boolean).map(sessionApi.inRoom);
+	return lists && Promise.all(lists).then((each) => each.flat());
+});
 const hasAttended = $derived(meetings.value?.some(({ attendees }) => attendees?.includes(personId!)));
 const isEmpty = $derived(
 	isComplete && all.length === 0 && !hasAttended && !(isMe && practiceOnDevice().length > 0),
