@@ -120,7 +120,7 @@ export const personExportSchema = z.object({
 	practice_plans: z
 		.array(storedPlanSchema)
 		.describe("The user's own and personal plans, and those of their rooms."),
-	past_practice_plans: z.array(storedPlanSchema.extend({ ended_at: timeSchema })).optional(),
+	past_practice_plans: z.array(storedPlanSchema.extend({ ended_at: z.iso.datetime() })).optional(),
 	attended_sessions: z
 		.array(z.string())
 		.optional()
