@@ -137,6 +137,12 @@ export async function checkSession(world: World, name: string): Promise<void> {
 	const { body, status } = await caller.send("GET", `/api/reports/${session.id}`);
 	expect([listed.status, status], "session and report").toEqual(sees ? [200, 200] : [404, 404]);
 	if (!sees) return;
+	if (model.seesRoom(name, room)) {
+		const { sessions } = await caller.ok("GET", `${world.rooms[0]!.path}/sessions`);
+		const mayKnow = room.has(session.starter) && (room.isHost(name) || name === session.starter);
+		const { attendees } = sessions.find(({ id }: { id: string }) => id === session.id);
+		if (!mayKnow) expect(attendees, "attendees").toBeUndefined();
+	}
 	const sensors = session.sensors.filter((sensor) => model.reads(name, sensor, session.step));
 	expect(participantsOf(world, listed.body), "participants").toEqual(sensors);
 	const shown = sensors.filter((sensor) => model.manages(name, room) || isOwn(sensor));

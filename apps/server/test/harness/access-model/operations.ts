@@ -448,6 +448,7 @@ export function operations(world: World, { index, name, sensor }: Choice) {
 					const sensors = NAMES.filter(isRecorded).sort();
 					const recorded = async () => participantsOf(world, await operator.ok("GET", `/api/sessions/${id}`));
 					await expect.poll(recorded, WITHIN).toEqual(sensors);
+					await by.ok("PUT", `${real.path}/sessions/${id}/attendance`);
 					await by.ok("PATCH", `${real.path}/sessions/${id}`, { ended: true });
 					world.sessions.push({ id, sensors, starter: name, step: model.step });
 				},
