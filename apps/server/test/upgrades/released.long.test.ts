@@ -135,6 +135,10 @@ function mainTrendOf([{ measures, to }]: Answer["body"]) {
 	]);
 }
 
+// A release without some kind of data has no test of it, which is not the same as a skipped test.
+const itIf = (applies: boolean) => (applies ? it : () => {});
+const describeIf = (applies: boolean) => (applies ? describe : () => {});
+
 describe("release 9d9743a", () => {
 	let server: TestServer;
 
@@ -245,7 +249,7 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 		expect(await recordedResponse(server, "/api/sensors/belt", callers.token!)).toMatchObject(answers.token);
 	});
 
-	it.runIf("totp" in keys)("requires and accepts the stored second factor", async () => {
+	itIf("totp" in keys)("requires and accepts the stored second factor", async () => {
 		const browser = new BrowserSession(server);
 		const tokens = () => recordedResponse(server, "/api/me/tokens", { cookie: browser.cookie });
 		await browser.post("/api/auth/sign-in/email", { email: "careful@example.org", password: keys.password });
@@ -254,7 +258,7 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 		expect({ "before the code": before, "after the code": await tokens() }).toEqual(answers["two-factor"]);
 	});
 
-	it.runIf("session" in keys)("still shows the member who has read her history", async () => {
+	itIf("session" in keys)("still shows the member who has read her history", async () => {
 		const { reads } = await recordedResponse(server, "/api/me/data", callers.member!);
 		const read = {
 			at: "2026-12-27T08:51:04.159Z",
@@ -319,7 +323,7 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 		expect(recipe, sensor).toMatchObject(answers.recipes[sensor]);
 	}
 
-	describe.runIf("workshop" in keys)("the workshop", () => {
+	describeIf("workshop" in keys)("the workshop", () => {
 		const maker = () => new Caller(server, keys.workshop_token);
 
 		it("returns the stored recipes", async () => {
@@ -372,7 +376,7 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 		});
 	});
 
-	describe.runIf("studio" in keys)("the studio", () => {
+	describeIf("studio" in keys)("the studio", () => {
 		it("returns the stored grants, with their pauses and audiences", async () => {
 			for (const [name, expected] of Object.entries<object>(answers.grants)) {
 				const { sensors } = await as(name).ok("GET", "/api/me/data");
@@ -421,7 +425,7 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 	});
 
 	// The client shares their practice with the coach, and has paused that once. The friend shares none. The keeper is an admin.
-	describe.runIf("course" in keys)("the course", () => {
+	describeIf("course" in keys)("the course", () => {
 		const sessions: Record<string, string> = {
 			...keys.sent_practice,
 			meeting: keys.course_session,
