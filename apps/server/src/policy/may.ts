@@ -21,7 +21,7 @@ import {
 	type SensorResource,
 	type SessionResource,
 } from "./resources.ts";
-import { isRestricted, restrictionAllows } from "./restricted.ts";
+import { hasUnsharedPractice, isRestricted, restrictionAllows } from "./restricted.ts";
 import {
 	coversPeriod,
 	isHostRole,
@@ -117,7 +117,7 @@ export function seesLatest(who: Identity, sensor: SensorResource, deviceMs: numb
 /** Whether no stop keeps a sensor's samples from a caller. */
 export function readsAsOwner(who: Identity, sensor: SensorResource): boolean {
 	const reader = readerOf(who);
-	return may(who, "share", sensor) && (reader === null || owns(reader, sensor));
+	return may(who, "share", sensor) && (reader === null || readsAll(reader, sensor));
 }
 
 /** Whether a caller gets more of a sensor than its owner shares, because the caller is an admin on a route with full access. */
@@ -279,12 +279,16 @@ function owns(person: Person, { owner }: SensorResource): boolean {
 	return owner === null ? person.role === "admin" : owner === person.id;
 }
 
+function readsAll(person: Person, sensor: SensorResource): boolean {
+	return owns(person, sensor) && !hasUnsharedPractice(sensor, person.restrictedTo);
+}
+
 function mayWithSensor(person: Person, action: Action, sensor: SensorResource): boolean {
 	if (action === "see past")
 		return mayWithSensor(person, "see", sensor) || rangesFor(person, sensor, undefined).length > 0;
 	if (action === "see" && !seesOriginal(person, sensor)) return false;
 	if (action === "see" && sensor.inputs?.some((input) => !mayWithSensor(person, "see", input))) return false;
-	if (owns(person, sensor)) return true;
+	if (action === "see" ? readsAll(person, sensor) : owns(person, sensor)) return true;
 	if (action === "feed") return sensor.isNew === true;
 	if (action !== "see" || sensor.visibility === "private") return false;
 	if (person.role === "admin" && isLiveForAdmins(sensor)) return true;
@@ -308,7 +312,7 @@ function rangesFor(
 	if (!seesOriginal(person, sensor)) return [];
 	// A computed sensor only contains values from the time in which its inputs were in the room.
 	if (sensor.inputs?.some((input) => rangesFor(person, input, undefined).length === 0)) return [];
-	const granted = owns(person, sensor) ? ALL_TIME : grantedRanges(person, sensor, clockOffsetMs);
+	const granted = readsAll(person, sensor) ? ALL_TIME : grantedRanges(person, sensor, clockOffsetMs);
 	const unreadable = sensor.sources?.flatMap((source) =>
 		subtractRanges(source.periods, rangesFor(person, source.sensor, undefined)),
 	);

@@ -1,6 +1,6 @@
 import { type Identity, type Person, personOf } from "./identity.ts";
 import type { Action } from "./may.ts";
-import { type Resource, roomOf } from "./resources.ts";
+import { type Resource, roomOf, type SensorResource } from "./resources.ts";
 import type { RoomResource } from "./rooms.ts";
 
 /**
@@ -134,6 +134,17 @@ export function mayAddPractice(who: Identity, room: RoomResource, fromMs: number
 	if (groupId === undefined) return true;
 	const since = sharedSince(room, groupId);
 	return since !== undefined && since <= fromMs;
+}
+
+/**
+ * Whether a sensor may hold practice that its owner has kept from the hosts of a room. A sign-in that is restricted to that
+ * room reads it only through its grants, and can do nothing that makes this false.
+ */
+export function hasUnsharedPractice({ rooms }: SensorResource, groupId: string | undefined): boolean {
+	if (groupId === undefined) return false;
+	return [...rooms].some(
+		([room]) => room.practiceOf !== undefined && sharedSince(room, groupId) !== Number.NEGATIVE_INFINITY,
+	);
 }
 
 /** Returns the server time in ms since which a practice room is shared with a group, or undefined if it is not now. */

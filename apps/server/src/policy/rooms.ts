@@ -28,6 +28,13 @@ export interface PracticeGrant {
 	readonly from: number | null;
 	/** Null while the grant is open. */
 	readonly until: number | null;
+	/**
+	 * Set in the last grant during a stop of practice, which sharing a sensor does not end. `isPaused` tells whether the
+	 * person has also paused in this room.
+	 */
+	readonly stop?: { readonly isPaused: boolean };
+	/** Set in the last grant: the server time in ms before which nothing of a practice room is shared, by its id. */
+	readonly starts?: Readonly<Record<string, number>>;
 }
 
 /** A room, and a person's grants of practice to it. */
@@ -96,7 +103,14 @@ export function practiceGrantsFor(person: Person, room: RoomResource): PracticeG
 	// After a host's link, the person reads their own practice as that room's hosts do.
 	const readsFor = (group: RoomResource): boolean =>
 		mayInRoom(person, "change", group) || (person.restrictedTo === group.id && room.practiceOf === person.id);
-	return shared.flatMap(({ grants, room: group }) => (readsFor(group) ? grants : []));
+	return shared.flatMap(({ grants, room: group }) => (readsFor(group) ? grantsOfRoom(grants, room.id) : []));
+}
+
+/** Returns the periods that apply to one of a person's practice rooms. */
+function grantsOfRoom(grants: readonly PracticeGrant[], practiceRoomId: string): readonly PracticeGrant[] {
+	const start = grants.at(-1)?.starts?.[practiceRoomId];
+	if (start === undefined) return grants;
+	return grants.map(({ from, until }) => ({ from: Math.max(from ?? start, start), until }));
 }
 
 /** Whether one of these grants covers a period entirely. */

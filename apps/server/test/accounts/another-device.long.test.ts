@@ -187,6 +187,42 @@ describe("practice after a host's link", () => {
 		expect((await upload(phone, duringPause)).body.error).toBe("practice_not_shared");
 	});
 
+	it("works after a pause with samples, and reads that phone only as the host does", async () => {
+		const { guest, room, useLink } = await participant();
+		await guest.ok("PUT", `${room.path}/practice`);
+		await upload(guest, measured(guest, 1));
+		await guest.ok("PATCH", `/api/me/rooms/${room.id}/sensors`, { paused: true });
+		const secret = { ...pacedBeats(0), steps_ms: [1], values: [777.125] };
+		const hidden = finishedPractice(guest.id, Date.now() - 2, 2, [secret]);
+		expect((await upload(guest, hidden)).status).toBe(200);
+		await guest.ok("PATCH", `${room.path}/practice`, { paused: false });
+		const [{ sensor_id: id }] = (await guest.ok("GET", "/api/me/data")).sensors;
+		const phone = await useLink();
+		const history = `sensors/${id}/attributes/rr/history?from=0`;
+		expect((await phone.ok("GET", `/api/${history}`)).v).toEqual(pacedBeats(MINUTE_MS).values);
+
+		const { session } = (await start(phone)).body;
+		await phone.feed("belt");
+		for (const _ of [1, 2]) await phone.ok("POST", `/api/rooms/${session.room_id}/sensors/belt`);
+		await phone.feed("belt");
+		await phone.ok("POST", "/api/sensors/belt/pause");
+		for (const isInRoom of [false, true]) {
+			if (isInRoom) await phone.ok("POST", `${room.path}/sensors/${id}`);
+			for (const path of [
+				history,
+				"sensors",
+				`sensors/${id}`,
+				`export?sensors=${id}`,
+				"me/data",
+				"progress",
+			]) {
+				const text = JSON.stringify((await phone.send("GET", `/api/${path}`)).body);
+				expect(text, path).not.toContain("777.125");
+				if (!isInRoom) expect(text, path).not.toContain(hidden.from);
+			}
+		}
+	});
+
 	it("is refused if the practice is shared only with another room", async () => {
 		const { guest, room, useLink } = await participant();
 		await guest.ok("PUT", `${(await host.room(guest)).path}/practice`);

@@ -73,7 +73,10 @@ export function erasurePart({ clock, log, parts }: Base, dependencies: Dependenc
 	};
 	accounts.beforeDeletion((personId) => erasure.erasePerson(personId));
 	accounts.onGone(eraseSoon);
-	history.removals.beforePurge = (sensorId) => erasure.beforePurge(sensorId);
+	history.removals.beforePurge = async (sensorId) => {
+		await rooms.practiceSharing.inheritStops(sensorId);
+		await erasure.beforePurge(sensorId);
+	};
 	ownership.onPurged(() => audit.log.clearCache());
 	return parts.make({
 		workers: [worker("Erasure", () => ({ start }))],

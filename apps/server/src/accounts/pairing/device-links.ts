@@ -6,6 +6,7 @@ import { type GuestHoldings, mayLinkDevice } from "../../policy/device-links.ts"
 import { type Identity, withoutAdminRole } from "../../policy/identity.ts";
 import { may, readableRanges, seesEverything } from "../../policy/may.ts";
 import type { SensorResource } from "../../policy/resources.ts";
+import { hasUnsharedPractice } from "../../policy/restricted.ts";
 import type { AuditAction, AuditLog } from "../../storage/audit/audit-log.ts";
 import type { HistoryReader } from "../../storage/history/read/history-reader.ts";
 import { findSignals, readSignal } from "../../storage/history/read/stored-signals.ts";
@@ -50,7 +51,7 @@ export interface DeviceLinksContext {
 	readonly identityOf: (personId: string) => Identity;
 	readonly ownership: Pick<Ownership, "ownedBy" | "resource">;
 	readonly reader: HistoryReader;
-	readonly store: Pick<RoomStore, "of" | "resource">;
+	readonly store: Pick<RoomStore, "find" | "of" | "resource">;
 	readonly tokens: Pick<TokenStore, "issue" | "redeem" | "verify">;
 }
 
@@ -165,7 +166,11 @@ export class DeviceLinks {
 		const { guests, store } = this.#context;
 		const room = store.resource(roomId);
 		if (!guests.entries.get(guestId)?.guest.isRemembered || !room.members.has(guestId)) return false;
-		const holdings = await this.#holdingsOf(guestId);
+		const all = await this.#holdingsOf(guestId);
+		// The sign-in reads the sensors of a practice with pauses as the room's hosts do.
+		const isShared = store.find(roomId)?.practiceGrants.has(guestId) === true;
+		const sensors = all.sensors.filter((sensor) => !(isShared && hasUnsharedPractice(sensor, roomId)));
+		const holdings = { ...all, sensors };
 		if (!may(who, "change", room) || !mayLinkDevice(who, holdings)) return false;
 		if (hasFullAccess) return true;
 		for (const sensor of holdings.sensors) if (await this.#hasHiddenSamples(who, sensor)) return false;

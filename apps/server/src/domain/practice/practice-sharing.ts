@@ -3,42 +3,28 @@ import { SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { sql } from "kysely";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
-import { UUID } from "../../infrastructure/database/uuid-v7.ts";
-import { isActive, type Sharing, UNLIMITED } from "../../policy/grants.ts";
-import { isGuestId } from "../../policy/identity.ts";
+import type { UpgradeGate } from "../../infrastructure/database/upgrade-gate.ts";
 import type { PracticeGrant } from "../../policy/rooms.ts";
-import { NO_CONSENT } from "../../policy/sharing.ts";
-import type { RoomEvent } from "../rooms/room.ts";
 import type { RoomRows } from "../rooms/room-rows.ts";
 import type { RoomStore } from "../rooms/room-store.ts";
-import { divideAt, interrupt, newSharing, settle } from "../rooms/sharing/grant-changes.ts";
-import { afterEvent, type GrantEvent } from "../rooms/sharing/grant-events.ts";
+import type { GrantEvent } from "../rooms/sharing/grant-events.ts";
 import type { GrantStore } from "../rooms/sharing/grant-store.ts";
-import type { Moment } from "../rooms/sharing/moment.ts";
+import type { SharingStep } from "../rooms/sharing/sharing-step.ts";
 import type { Phones } from "./phones/phones.ts";
-import { gapsOf, subtractPeriods } from "./practice-pauses.ts";
-
-type Grants = readonly PracticeGrant[];
-
-interface StoredGrants {
-	readonly grants: Grants;
-	/** Server time in ms, or null unless the room is deleted. */
-	readonly roomDeletedAt: number | null;
-}
+import { hasOpenStop, stopsOf } from "./phones/stops.ts";
+import { afterPracticeEvent, type PracticeEvent } from "./practice-events.ts";
+import { subtractPeriods } from "./practice-pauses.ts";
 
 /** Dependencies of {@link PracticeSharing}. */
 export interface PracticeSharingContext {
 	readonly clock: Pick<Clock, "now">;
 	readonly database: DatabaseRef;
-	readonly grants: Pick<GrantStore, "change">;
-	readonly phones: Pick<Phones, "resumeAll">;
-	readonly rows: Pick<RoomRows, "with">;
-	readonly store: Pick<RoomStore, "follow" | "of" | "practiceRoomsOf">;
+	readonly gate: Pick<UpgradeGate, "isOpen">;
+	readonly grants: Pick<GrantStore, "commit">;
+	readonly phones: Phones;
+	readonly rows: Pick<RoomRows, "grants">;
+	readonly store: Pick<RoomStore, "isLoaded" | "practiceRoomsOf">;
 }
-
-const ALL_TIMES: Grants = [{ from: null, until: null }];
-
-const isOpen = (grants: Grants): boolean => grants.at(-1)?.until === null;
 
 /**
  * The grants with which people share their practice with the hosts of a room. They are stored with the membership, and
@@ -56,32 +42,38 @@ export class PracticeSharing {
 
 	/** Shares all past and future practice, or none. @throws SensoctoError `not_in_room` */
 	async set(roomId: string, personId: string, isShared: boolean): Promise<void> {
-		const isMember = await this.#change(roomId, personId, () => (isShared ? ALL_TIMES : []));
-		if (!isMember) throw new SensoctoError("not_in_room", { id: personId });
-		if (isShared) await this.#context.phones.resumeAll(personId);
+		await this.#checkMember(roomId, personId);
+		await this.#context.grants.commit([
+			...(isShared ? await this.#releasePhones(personId, roomId) : []),
+			{ of: "practice", roomId, personId, event: { kind: isShared ? "share all" : "withdraw" } },
+		]);
 	}
 
-	/** Ends the pauses that keep new practice from a room. Their periods stay private. @throws SensoctoError `not_in_room` */
+	/** Ends the pause and the stop that keep new practice from a room. Their periods stay private. @throws SensoctoError `not_in_room` */
 	async resume(roomId: string, personId: string): Promise<void> {
-		if ((await this.#read(roomId, personId)) === undefined)
-			throw new SensoctoError("not_in_room", { id: personId });
-		await this.apply({ kind: "resume" }, roomId, personId);
-		await this.#context.phones.resumeAll(personId);
+		await this.#checkMember(roomId, personId);
+		await this.#context.grants.commit([
+			...(await this.#releasePhones(personId, roomId)),
+			...(await this.steps({ kind: "end stop and pause" }, personId, roomId)),
+		]);
 	}
 
-	/** Applies an event to a person's grants. Practice that was never shared, or was withdrawn, stays private. */
-	async apply(event: GrantEvent, roomId: string, personId: string): Promise<void> {
-		const { clock } = this.#context;
-		const stored = await this.#read(roomId, personId);
-		if (stored === undefined) return;
-		const next = (grants: Grants): Grants => grantsAfter(event, grants, clock.now(), stored.roomDeletedAt);
-		const expected = next(stored.grants);
-		if (isDeepStrictEqual(expected, stored.grants)) return;
-		// A sensor's grant must end no later, and start no earlier, than the grant of practice that contains it.
-		if (isOpen(stored.grants) && expected.length > 0)
-			await this.#splitSensorGrants(personId, stored.roomDeletedAt);
-		await this.#change(roomId, personId, next);
-		if (isOpen(expected)) await this.#splitSensorGrants(personId, null);
+	/** Returns the steps that apply an event to a person's practice in one room, or in all of them. */
+	async steps(event: PracticeEvent, personId: string, roomId?: string): Promise<SharingStep[]> {
+		const { clock, rows } = this.#context;
+		const nowMs = clock.now();
+		const steps: SharingStep[] = [];
+		const newEnds: number[] = [];
+		for (const stored of await rows.grants.readPractice(personId, roomId)) {
+			const expected = afterPracticeEvent(event, stored, nowMs);
+			if (isDeepStrictEqual(expected, stored.grants)) continue;
+			steps.push({ of: "practice", roomId: stored.roomId, personId, event });
+			const known = new Set(endsOf(stored.grants));
+			newEnds.push(...endsOf(expected).filter((end) => !known.has(end)));
+		}
+		if (steps.length === 0 || event.kind === "withdraw") return steps;
+		const earlier = newEnds.filter((end) => end < nowMs);
+		return [...steps, ...this.#split(personId, earlier)];
 	}
 
 	/** Returns the ids of the people who have grants to a room, which may be deleted. */
@@ -96,90 +88,65 @@ export class PracticeSharing {
 
 	/** Gives an account a guest's grants. A room gets no earlier practice that either of them has kept from it. */
 	async transfer(guestId: string, userId: string): Promise<void> {
-		const { clock, store } = this.#context;
-		const earlier: Grants = [{ from: null, until: clock.now() }];
-		const withheld = (personId: string, grants: Grants): Grants => {
-			if (grants.length > 0) return gapsOf(grants);
-			return store.practiceRoomsOf(personId).length > 0 ? earlier : [];
-		};
-		for (const room of store.of(userId)) {
-			const ofGuest = room.practiceGrants.get(guestId) ?? [];
-			await this.#change(room.id, userId, (own) =>
-				subtractPeriods([...own, ...ofGuest], [...withheld(userId, own), ...withheld(guestId, ofGuest)]),
+		const { gate, grants, rows, store } = this.#context;
+		const roomIdsOf = (personId: string): string[] => store.practiceRoomsOf(personId).map(({ id }) => id);
+		const rooms = { account: roomIdsOf(userId), guest: roomIdsOf(guestId) };
+		const guestRows = await rows.grants.readPractice(guestId);
+		const steps = [...this.#split(guestId, []), ...this.#split(userId, [])];
+		for (const { roomId } of await rows.grants.readPractice(userId)) {
+			const ofGuest = guestRows.find((row) => row.roomId === roomId)?.grants ?? [];
+			const event: PracticeEvent = { kind: "merge", ofGuest, rooms, hasStarts: gate.isOpen };
+			steps.push(...(await this.steps(event, userId, roomId)));
+		}
+		await grants.commit(steps);
+	}
+
+	/** Leaves a phone's stops to its person, before they are erased with the sensor that has them. */
+	async inheritStops(sensorId: string): Promise<void> {
+		const { clock, grants, phones, rows, store } = this.#context;
+		const stored = await rows.grants.read({ sensorId });
+		const sharing = stored.find((row) => row.sharing.stops?.length)?.sharing;
+		if (!sharing?.owner) return;
+		if (!store.isLoaded) throw new Error("A phone cannot be purged before the rooms are loaded.");
+		const phone = phones.sensorsOf(sensorId);
+		if (!phones.holdsUploads(sensorId) && phone.some((id) => phones.holdsUploads(id))) return;
+		const stops = stopsOf(sharing);
+		// The hosts keep what the person's other devices have shared in these periods.
+		const ofOthers = store
+			.practiceRoomsOf(sharing.owner)
+			.flatMap((room) => [...room.sharing])
+			.flatMap(([id, other]) => (phone.includes(id) ? [] : other.grants));
+		const periods = subtractPeriods(stops, [...ofOthers, { from: clock.now(), until: null }]);
+		const steps = hasOpenStop(stops) ? await this.steps({ kind: "stop" }, sharing.owner) : [];
+		await grants.commit([...steps, ...(await this.steps({ kind: "withhold", periods }, sharing.owner))]);
+	}
+
+	/** Ends the pauses of a person's phones for one room. All other rooms keep them, as a stop of practice. */
+	async #releasePhones(personId: string, roomId: string): Promise<SharingStep[]> {
+		const { phones } = this.#context;
+		const resumed = phones.stoppedOf(personId).flatMap((id) => phones.resumeSteps(id));
+		if (phones.stoppedOf(personId, "pause").length === 0) return resumed;
+		const stopped = await this.steps({ kind: "stop" }, personId);
+		return [...stopped.filter((step) => step.of !== "practice" || step.roomId !== roomId), ...resumed];
+	}
+
+	#split(personId: string, earlier: readonly number[]): SharingStep[] {
+		const events: GrantEvent[] = [{ kind: "split", earlier }];
+		return this.#context.store
+			.practiceRoomsOf(personId)
+			.flatMap(({ id, sharing }) =>
+				Array.from(
+					sharing.keys(),
+					(sensorId): SharingStep => ({ of: "sensor", roomId: id, sensorId, events }),
+				),
 			);
-		}
-		for (const personId of [guestId, userId]) await this.#splitSensorGrants(personId, null);
 	}
 
-	/** Splits the grants of a person's practice rooms now, and at an earlier server time in ms if there is one. */
-	async #splitSensorGrants(personId: string, earlier: number | null): Promise<void> {
-		const { grants, store } = this.#context;
-		const split = (before: Sharing, now: Moment): Sharing => {
-			const closed = isActive(before) ? interrupt(before, now.serverMs, now) : before;
-			return earlier === null ? closed : divideAt(closed, earlier, now);
-		};
-		for (const room of store.practiceRoomsOf(personId))
-			for (const sensorId of [...room.sharing.keys()])
-				await grants.change(room.id, sensorId, (before, now) => before && split(before, now));
-	}
-
-	/** Changes the stored grants, and starts again if another request was faster. Returns false without a membership. */
-	async #change(roomId: string, personId: string, change: (grants: Grants) => Grants): Promise<boolean> {
-		const { rows, store } = this.#context;
-		const event: RoomEvent = { kind: "practice sharing changed" };
-		for (;;) {
-			const before = (await this.#read(roomId, personId))?.grants;
-			if (before === undefined) return false;
-			const after = change(before);
-			if (isDeepStrictEqual(before, after)) return true;
-			const { numUpdatedRows } = await rows
-				.with(roomId, event)
-				.updateTable(tableOf(personId))
-				.set({ practice_grants: JSON.stringify(after) })
-				.where(isMembership(roomId, personId))
-				.where(sql<boolean>`practice_grants = ${JSON.stringify(before)}::jsonb`)
-				.executeTakeFirstOrThrow();
-			if (numUpdatedRows === 0n) continue;
-			await store.follow(roomId, event);
-			return true;
-		}
-	}
-
-	/** Returns undefined without a membership. */
-	async #read(roomId: string, personId: string): Promise<StoredGrants | undefined> {
-		if (!UUID.test(roomId)) return undefined;
-		const row = await this.#context.database
-			.get()
-			.kysely.selectFrom(tableOf(personId))
-			.select("practice_grants")
-			.select(sql<Date | null>`(select deleted_at from rooms where id = ${roomId})`.as("deleted_at"))
-			.where(isMembership(roomId, personId))
-			.executeTakeFirst();
-		return row && { grants: row.practice_grants, roomDeletedAt: row.deleted_at?.getTime() ?? null };
+	async #checkMember(roomId: string, personId: string): Promise<void> {
+		const stored = await this.#context.rows.grants.readPractice(personId, roomId);
+		if (stored.length === 0) throw new SensoctoError("not_in_room", { id: personId });
 	}
 }
 
-/** Returns grants of practice after an event. They change like those of a sensor that has no device times. */
-function grantsAfter(
-	event: GrantEvent,
-	grants: Grants,
-	serverMs: number,
-	roomDeletedAt: number | null,
-): Grants {
-	if (grants.length === 0) return grants;
-	const now: Moment = { serverMs, offsetMs: 0, provenOffsetMs: null, nextDeviceMs: null, newest: new Map() };
-	const before: Sharing = {
-		...newSharing(null, NO_CONSENT, true),
-		grants: grants.map((grant) => ({ ...UNLIMITED, ...grant })),
-		isPaused: !isOpen(grants),
-	};
-	const after = settle(afterEvent(event, before, now), now, roomDeletedAt);
-	return after.grants.map(({ from, until }) => ({ from, until }));
-}
-
-const tableOf = (personId: string) => (isGuestId(personId) ? "room_guests" : "room_memberships");
-
-const isMembership = (roomId: string, personId: string) =>
-	isGuestId(personId)
-		? sql<boolean>`room_id = ${roomId} and guest_id = ${personId} and role is not null`
-		: sql<boolean>`room_id = ${roomId} and user_id::text = ${personId}`;
+const endsOf = (grants: readonly PracticeGrant[]): number[] =>
+	grants.flatMap(({ from, until }) => [from, until]).filter((end) => end !== null);

@@ -1,5 +1,6 @@
 import type { myDataSchema, PrivacyNotices, ResponseBody } from "@sensocto/protocol/schemas";
-import { personOf } from "../../policy/identity.ts";
+import { type Identity, personOf } from "../../policy/identity.ts";
+import { hasUnsharedPractice } from "../../policy/restricted.ts";
 import type { FedViewer, ViewerFeed } from "../delivery/viewer-feed.ts";
 import type { Recordings } from "../recordings/recordings.ts";
 import type { RoomStore } from "../rooms/room-store.ts";
@@ -34,7 +35,7 @@ export class OwnSensors {
 	}
 
 	/** Returns a person's sensors with their rooms, including the deleted rooms that could be restored. */
-	async list(personId: string): Promise<OwnSensor[]> {
+	async list(who: Identity, personId: string): Promise<OwnSensor[]> {
 		const stored = await this.#context.grantRows.read({ owner: personId });
 		const deleted = Map.groupBy(
 			stored.filter(({ roomDeletedAt, sharing }) => roomDeletedAt !== null && sharing.isPermanent),
@@ -44,7 +45,11 @@ export class OwnSensors {
 			const inDeleted = (deleted.get(sensor.sensor_id) ?? []).map(({ roomId: id, roomName: name, sharing }) =>
 				describeSharing({ id, name, settings: undefined }, sharing, sensor.visibility),
 			);
-			return { ...sensor, rooms: [...sensor.rooms, ...inDeleted] };
+			const rooms = [...sensor.rooms, ...inDeleted];
+			const resource = this.#context.ownership.resource(sensor.sensor_id);
+			if (!hasUnsharedPractice(resource, personOf(who)?.restrictedTo)) return { ...sensor, rooms };
+			// The periods would tell when the person has practised during a pause.
+			return { ...sensor, rooms: rooms.map((room) => ({ ...room, history_from: null, periods: [] })) };
 		});
 	}
 

@@ -46,7 +46,7 @@ export interface SampleRepairsContext {
 	readonly grants: Pick<GrantStore, "rewrite">;
 	readonly ownership: Pick<Ownership, "reload">;
 	readonly peers: Pick<Peers, "callAll" | "on">;
-	readonly phones: Pick<Phones, "copiesOf">;
+	readonly phones: Pick<Phones, "othersOf">;
 	readonly removals: Pick<Removals, "edit" | "removeValues">;
 	readonly scaleChanges: Pick<ScaleChanges, "rescaled" | "undone">;
 	readonly sensors: Pick<
@@ -177,7 +177,7 @@ export class SampleRepairs {
 		const { phones, sensors } = this.#context;
 		const restored = await sensors.restore(sensorId, removalId);
 		const selections = new Set(restored.map(selectionOf));
-		for (const copyId of phones.copiesOf(sensorId))
+		for (const copyId of phones.othersOf(sensorId))
 			for (const removal of await sensors.restorable(copyId))
 				if (selections.has(selectionOf(removal)))
 					restored.push(...(await sensors.restore(copyId, removal.id)));

@@ -112,7 +112,15 @@ export function roomsPart(
 	sensorIndex.ownership.changeWithGrants = (...change) => grants.changeSensor(...change);
 	const memberships = new Memberships({ clock, retries, rows, store });
 	const phones = new Phones({ ...sensorIndex, grants, store });
-	const practiceSharing = new PracticeSharing({ clock, database: database.ref, grants, phones, rows, store });
+	const practiceSharing = new PracticeSharing({
+		clock,
+		database: database.ref,
+		gate: database.gate,
+		grants,
+		phones,
+		rows,
+		store,
+	});
 	const practice = new PracticeRooms({ rows, sharing: practiceSharing, store });
 	const plans = new PracticePlans({
 		database: database.ref,

@@ -386,7 +386,9 @@ describe("RoomStore", () => {
 		for (const sensorId of ["lamp", "clock"]) await near.sharing.endVisit(room, sensorId);
 		outage.mockRestore();
 		await far.follow();
-		await far.grants.change(room.id, "clock", (before) => before && { ...before, isPaused: true });
+		await far.grants.commit([
+			{ of: "sensor", roomId: room.id, sensorId: "clock", events: [{ kind: "pause" }] },
+		]);
 		for (const step of near.steps) await step();
 
 		const { sensors, sharing } = (await near.rows.read(room.id))[0]!;

@@ -92,6 +92,11 @@ export class RoomStore implements Worker {
 		});
 	}
 
+	/** Whether the rooms have been read from the database. */
+	get isLoaded(): boolean {
+		return this.#isRead;
+	}
+
 	/** Number of rooms. */
 	get size(): number {
 		return this.#rooms.size;

@@ -276,6 +276,22 @@ export class Ownership {
 		await grants?.load();
 	}
 
+	/** Stores a visibility in the caller's transaction. Returns a function that applies it in memory, after the commit. */
+	async storeVisibility(
+		id: string,
+		change: Pick<OwnerChange, "visibility">,
+		publicSharing: Sharing | undefined,
+		db: Kysely<Schema>,
+	): Promise<() => void> {
+		await this.#context.rows.change(id, change, db);
+		return () => {
+			const owned = this.#entry(id);
+			owned.publicSharing = publicSharing;
+			this.#assign(id, owned.owner, change.visibility ?? owned.visibility);
+			this.audience.sensorChanged(id);
+		};
+	}
+
 	/** Stores a new sensor's row now, instead of with its first sample. */
 	async store(id: string): Promise<void> {
 		const owned = this.#owned.get(id);

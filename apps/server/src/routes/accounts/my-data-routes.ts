@@ -28,7 +28,7 @@ export function myDataRoutes(app: TypedApp, { audit, me, ownSensors, quotas }: M
 		},
 		async ({ identity }) => {
 			const { id } = await me.view(identity);
-			const sensors = await ownSensors.list(id);
+			const sensors = await ownSensors.list(identity, id);
 			const sensorIds = sensors.map(({ sensor_id }) => sensor_id);
 			const reads = await audit.readsOf(sensorIds, id, MAX_ENTRIES);
 			const changes = await audit.changesOf(sensorIds, id, MAX_ENTRIES);

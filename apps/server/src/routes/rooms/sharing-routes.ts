@@ -7,6 +7,7 @@ import type { RoomSharing } from "../../domain/rooms/sharing/room-sharing.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { SensorIdResolver } from "../../domain/sensor-index/sensor-id-resolver.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
+import { personOf } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 import { sensorParams } from "../sensors/sensor-routes.ts";
 import { roomParams } from "./room-routes.ts";
@@ -55,7 +56,10 @@ export function sharingRoutes(
 			},
 		},
 		async ({ body, identity, params }) => {
-			const sensorId = idResolver.resolveVisible(identity, params.sensor);
+			const sensorId = idResolver.resolveForReading(identity, params.sensor);
+			// A restricted sign-in may share a sensor of its practice without seeing it.
+			const isOwn = ownership.resource(sensorId).owner === personOf(identity)?.id;
+			if (!isOwn) idResolver.resolveVisible(identity, params.sensor);
 			await sharing.add(identity, store.get(params.id), sensorId, body ?? {});
 			return { ok: true };
 		},

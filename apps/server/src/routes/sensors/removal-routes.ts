@@ -20,7 +20,7 @@ import { sensorParams } from "./sensor-routes.ts";
 interface RemovalRoutesContext {
 	readonly directory: Ref<SensorsStateAgent>;
 	readonly ownership: Ownership;
-	readonly phones: Pick<Phones, "copiesOf">;
+	readonly phones: Pick<Phones, "copiesOf" | "othersOf">;
 	readonly repairs: Pick<SampleRepairs, "restore">;
 	readonly sensorRemovals: SensorRemovals;
 }
@@ -37,25 +37,45 @@ const RANGE_TEXT =
 	"Without `attribute`, deletes samples of all attributes. Without `from` and `to`, deletes the entire history. Deleted samples " +
 	"can no longer be read. A disconnected sensor with no remaining samples is removed from lists.";
 
-const undoUntil = removalSchema.pick({ undo_until: true });
+const reach = z.object({
+	deleted_sensors: z
+		.array(z.string())
+		.describe("The sensors from which data was deleted. Deleting a phone's uploads also deletes its stream."),
+	remaining_sensors: z
+		.array(z.string())
+		.describe("The phone's other sensors, which keep their data. Deleting its stream leaves its uploads."),
+});
+
+const undoUntil = removalSchema.pick({ undo_until: true }).extend(reach.shape);
+
+type Outcome = z.infer<typeof reach> & { readonly removal: Removal };
 
 /** Registers the routes for deleting and restoring samples and sensors. */
 export async function removalRoutes(app: TypedApp, context: RemovalRoutesContext): Promise<void> {
 	const { directory, ownership, phones, repairs, sensorRemovals } = context;
-	/** Also deletes from a phone's other sensors. They come first, so that a request that has failed can be repeated. */
+	const outcomeOf = async (removal: Removal, deleted: string[]): Promise<Outcome> => {
+		const remaining: string[] = [];
+		for (const id of phones.othersOf(removal.sensorId))
+			if (!deleted.includes(id) && (await sensorRemovals.lookUp(id)) !== undefined) remaining.push(id);
+		return { removal, deleted_sensors: deleted, remaining_sensors: remaining };
+	};
+	/** Also deletes from the copies of a phone's uploads. They come first, so that a request that has failed can be repeated. */
 	const removeEverywhere = async (
 		id: string,
 		remove: (record: SensorRecord) => Promise<Removal>,
-	): Promise<Removal> => {
+	): Promise<Outcome> => {
 		const record = await sensorRemovals.find(id);
+		const deleted = [id];
 		for (const copyId of phones.copiesOf(id)) {
 			const copy = await sensorRemovals.lookUp(copyId);
 			await copy?.remote?.takeOver();
-			if (copy !== undefined) await remove(copy);
+			if (copy === undefined) continue;
+			await remove(copy);
+			deleted.push(copyId);
 		}
-		return remove(record);
+		return outcomeOf(await remove(record), deleted);
 	};
-	const removeSamples = async ({ identity, params, query }: FastifyRequest): Promise<Removal> => {
+	const removeSamples = async ({ identity, params, query }: FastifyRequest): Promise<Outcome> => {
 		const { id } = params as z.infer<typeof sensorParams>;
 		const { attribute, from, to } = query as z.infer<typeof range>;
 		await sensorRemovals.find(id);
@@ -83,10 +103,13 @@ export async function removalRoutes(app: TypedApp, context: RemovalRoutesContext
 				tags,
 				params: sensorParams,
 				querystring: range,
-				response: { 200: z.object({ removal: removalSchema }) },
+				response: { 200: reach.extend({ removal: removalSchema }) },
 			},
 		},
-		async (request) => ({ removal: view(await removeSamples(request)) }),
+		async (request) => {
+			const outcome = await removeSamples(request);
+			return { ...outcome, removal: view(outcome.removal) };
+		},
 	);
 
 	app.delete(
@@ -102,7 +125,7 @@ export async function removalRoutes(app: TypedApp, context: RemovalRoutesContext
 				response: { 200: undoUntil },
 			},
 		},
-		async (request) => untilOf(await removeSamples(request)),
+		async (request) => briefView(await removeSamples(request)),
 	);
 
 	app.delete(
@@ -120,10 +143,10 @@ export async function removalRoutes(app: TypedApp, context: RemovalRoutesContext
 		async ({ identity, params: { id } }) => {
 			// A program may delete a phone's sensors one by one.
 			const isGoneWithCopy =
-				phones.copiesOf(id).length > 0 && (await sensorRemovals.lookUp(id)) === undefined;
+				phones.othersOf(id).length > 0 && (await sensorRemovals.lookUp(id)) === undefined;
 			const [earlier] = isGoneWithCopy ? await sensorRemovals.restorable(id) : [];
-			if (earlier !== undefined) return untilOf(earlier);
-			return untilOf(
+			if (earlier !== undefined) return briefView(await outcomeOf(earlier, [id]));
+			return briefView(
 				await removeEverywhere(id, (record) => sensorRemovals.removeSensor(record, accountOf(identity))),
 			);
 		},
@@ -185,6 +208,8 @@ export async function removalRoutes(app: TypedApp, context: RemovalRoutesContext
 export const accountOf = (who: Identity): string | null => (who.kind === "user" ? who.id : null);
 
 const untilOf = ({ purgeAt }: Removal) => ({ undo_until: new Date(purgeAt).toISOString() });
+
+const briefView = ({ removal, ...sensors }: Outcome) => ({ ...untilOf(removal), ...sensors });
 
 /** Returns a removal in the form of the API. */
 export const view = (removal: Removal) => ({

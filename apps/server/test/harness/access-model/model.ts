@@ -116,8 +116,11 @@ export class ModelRoom {
 	codeVersion = 0;
 	readonly roles = new Map<string, Role>([["host", "owner"]]);
 	readonly uninvited = new Set<string>();
-	/** By person: the steps of their practice that the hosts may read, and whether new steps are added. */
-	readonly sharedPractice = new Map<string, { readonly steps: Set<number>; isOpen: boolean }>();
+	/** By person: the steps of their practice that the hosts may read, and whether it is paused or stopped. */
+	readonly sharedPractice = new Map<
+		string,
+		{ readonly steps: Set<number>; isOpen: boolean; isStopped?: boolean }
+	>();
 	/** The minutes of each plan, by person. The key of the room's plan is null. */
 	readonly plans = new Map<string | null, number>();
 	readonly formerViewers = new Set<string>();
@@ -323,6 +326,13 @@ export class AccessModel {
 		);
 	}
 
+	/** Pauses or resumes a person's phone, and with it their practice in these rooms. */
+	setPracticeStopped(name: string, isStopped: boolean, rooms = this.rooms): void {
+		this.phones.get(name)!.isPaused = isStopped;
+		for (const shared of rooms.flatMap((room) => room.sharedPractice.get(name) ?? []))
+			shared.isStopped = isStopped;
+	}
+
 	/** Whether a person gets a practice of another person's phone, which they get whole or not at all. */
 	readsPhone(name: string, other: string, { isGranted, steps }: Measured): boolean {
 		if (name === other) return true;
@@ -432,7 +442,8 @@ export class AccessModel {
 			if (practice.isOpen && !practice.isHidden) practice.steps.add(this.step);
 		}
 		for (const room of this.rooms.filter(({ isDeleted }) => !isDeleted))
-			for (const { isOpen, steps } of room.sharedPractice.values()) if (isOpen) steps.add(this.step);
+			for (const { isOpen, isStopped, steps } of room.sharedPractice.values())
+				if (isOpen && !isStopped) steps.add(this.step);
 		for (const { isPaused, isPrivate, stoppedSteps } of this.phones.values())
 			if (isPaused || isPrivate) stoppedSteps.add(this.step);
 		for (const { person, rooms } of this.#names.filter(({ isCurrent }) => isCurrent))

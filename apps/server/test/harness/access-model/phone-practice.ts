@@ -107,28 +107,32 @@ export function phoneOperations(world: World, { index, name }: Choice) {
 			change("PATCH", "", { visibility: "private" }, () => (phone.isPrivate = true)),
 		"show the phone again": () =>
 			change("PATCH", "", { visibility: "room" }, () => (phone.isPrivate = false)),
-		"pause the phone": () => change("POST", "/pause", undefined, () => (phone.isPaused = true)),
+		"pause the phone": () => change("POST", "/pause", undefined, () => model.setPracticeStopped(name, true)),
 		"resume the phone": () =>
-			change("PATCH", `/rooms/${phone.roomId}`, { paused: false }, () => (phone.isPaused = false)),
+			change("PATCH", `/rooms/${phone.roomId}`, { paused: false }, () =>
+				model.setPracticeStopped(name, false),
+			),
 		"withdraw the phone": () =>
 			change("DELETE", `/rooms/${phone.roomId}`, undefined, () => {
-				phone.isPaused = true;
+				model.setPracticeStopped(name, true);
 				for (const step of stepsBetween(0, model.step)) phone.stoppedSteps.add(step);
 				for (const each of [...phone.uploads, ...phone.streams]) each.isGranted = false;
 			}),
 		"delete the phone": () =>
 			world.isBrief &&
 			change("DELETE", "", undefined, () => {
-				for (const each of phone.uploads) each.feeling = {};
-				for (const each of phone.streams) each.isDeleted = true;
-				phone.sensors.clear();
+				const isStream = phone.streams.some((each) => each.sensorId === sensorId);
+				const deleted = isStream ? [sensorId!] : [...phone.sensors];
+				if (!isStream) for (const each of phone.uploads) each.feeling = {};
+				for (const each of phone.streams) each.isDeleted ||= deleted.includes(each.sensorId);
+				for (const id of deleted) phone.sensors.delete(id);
 			}),
 		"resume practice": () => ({
 			request: [by, "PATCH", `${world.rooms[index]!.path}/practice`, { paused: false }],
 			allowed: model.seesRoom(name, room) && room.roles.has(name),
 			apply: () => {
 				room.setPracticeOpen(name, true);
-				phone.isPaused = false;
+				model.setPracticeStopped(name, false, [room]);
 			},
 		}),
 		// A deleted room does not follow a guest to their account.
@@ -213,9 +217,10 @@ export async function checkPracticePauses(world: World, person: string): Promise
 	for (const [index, room] of model.rooms.entries()) {
 		const shared = room.sharedPractice.get(person);
 		if (shared === undefined || room.isDeleted) continue;
-		paused.push(!shared.isOpen || phone.isPaused || phone.isPrivate);
+		const isClosed = !shared.isOpen || shared.isStopped === true;
+		paused.push(isClosed || phone.isPaused || phone.isPrivate);
 		const view = (await world.as(person).ok("GET", world.rooms[index]!.path)).room;
-		expect(view.practice_paused === true, "pause in the person's room").toBe(!shared.isOpen);
+		expect(view.practice_paused === true, "pause in the person's room").toBe(isClosed);
 		expect("stopped_phones" in view, "stop of the phone").toBe(phone.isPaused || phone.isPrivate);
 	}
 	if (paused.length === 0) return;

@@ -1,35 +1,26 @@
 import { roomSensorId, UPLOADS_SUFFIX } from "@sensocto/protocol";
-import { type Grant, isStoppedDuring, rangeOf, type Sharing, type Stop } from "../../../policy/grants.ts";
+import type { Sharing, Stop } from "../../../policy/grants.ts";
 import type { Visibility } from "../../../policy/resources.ts";
 import { termsOf } from "../../../policy/sharing.ts";
 import type { SessionRow } from "../../recordings/tables.ts";
 import type { Room } from "../../rooms/room.ts";
 import type { RoomStore } from "../../rooms/room-store.ts";
-import { interrupt, newSharing } from "../../rooms/sharing/grant-changes.ts";
+import { newSharing } from "../../rooms/sharing/grant-changes.ts";
+import type { GrantEvent, PhoneAction } from "../../rooms/sharing/grant-events.ts";
 import type { GrantStore } from "../../rooms/sharing/grant-store.ts";
-import type { Moment } from "../../rooms/sharing/moment.ts";
+import type { SharingStep } from "../../rooms/sharing/sharing-step.ts";
 import type { Ownership } from "../../sensor-index/ownership.ts";
 import type { Registry } from "../../sensor-index/registry.ts";
 import { plainId } from "../../sensor-index/sensor-id-resolver.ts";
 import type { SensorRecord } from "../../sensors/live/sensor-record.ts";
-import { afterPhoneEvent, hasOpenStop, type PhoneEvent, stopsOf } from "./stops.ts";
-import { withoutTimes, withUpload } from "./upload-grants.ts";
+import { hasOpenStop, stopsOf } from "./stops.ts";
+import type { Upload } from "./upload-grants.ts";
 
 /** The connector of a sensor that holds uploads. */
 export const UPLOADS_CONNECTOR_ID = "practice";
 
 /** A phone's stream can start this much earlier, and end this much later, than its practice, in ms. */
 const STREAM_MARGIN_MS = 30_000;
-
-/** A practice that reaches the server after its end. Times are server times in ms. */
-export interface Upload {
-	readonly from: number;
-	/** Exclusive. */
-	readonly until: number;
-	/** The earliest possible start, if the times are a guess. */
-	readonly earliestFrom: number | undefined;
-	readonly signals: readonly string[];
-}
 
 /** One of a phone's sensors in a practice room. */
 interface Entry {
@@ -40,8 +31,8 @@ interface Entry {
 
 /** Dependencies of {@link Phones}. */
 export interface PhonesContext {
-	readonly grants: Pick<GrantStore, "change">;
-	readonly ownership: Pick<Ownership, "change" | "resource">;
+	readonly grants: Pick<GrantStore, "commit">;
+	readonly ownership: Pick<Ownership, "resource">;
 	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
 	readonly store: Pick<RoomStore, "ofSensor" | "practiceRoomsOf">;
 }
@@ -49,6 +40,8 @@ export interface PhonesContext {
 /**
  * The devices that run a practice by themselves. Programs rely on both of a phone's sensors: the one that streams during a
  * practice, and the one that holds the uploads. This class makes them act as one. See the README for the rules.
+ *
+ * A method that returns steps changes nothing. Its caller commits them with the rest of the change.
  */
 export class Phones {
 	readonly #context: PhonesContext;
@@ -62,8 +55,13 @@ export class Phones {
 		return idsOf(this.#entries(sensorId));
 	}
 
-	/** Returns the other sensors that have the same practice as this one. */
+	/** Returns the other sensors that have copies of this one's uploads. Nothing is a copy of a stream. */
 	copiesOf(sensorId: string): string[] {
+		return this.holdsUploads(sensorId) ? this.othersOf(sensorId) : [];
+	}
+
+	/** Returns the other sensors of the phone that has this sensor. */
+	othersOf(sensorId: string): string[] {
 		return this.sensorsOf(sensorId).filter((id) => id !== sensorId);
 	}
 
@@ -77,140 +75,106 @@ export class Phones {
 	}
 
 	/** Applies the person's action to the phone that has this sensor. */
-	async apply(event: PhoneEvent, sensorId: string): Promise<void> {
-		const entries = this.#entries(sensorId);
-		for (const { room, sensorId: id } of entries)
-			await this.#change(room, id, entries, (before, now) => afterPhoneEvent(event, before, now));
+	steps(kind: PhoneAction, sensorId: string, entries = this.#entries(sensorId)): SharingStep[] {
+		return entries.map(({ room, sensorId: id }) => this.#step(room, id, entries, { kind }));
 	}
 
 	/** Ends a pause or a withdrawal. "Only me" lasts for as long as any of the phone's sensors is private. */
-	async resume(sensorId: string): Promise<void> {
-		await this.apply("resume", sensorId);
-		if (!this.#isAnyPrivate(this.sensorsOf(sensorId))) await this.apply("show", sensorId);
+	resumeSteps(sensorId: string): SharingStep[] {
+		const steps = this.steps("resume phone", sensorId);
+		if (!this.#isAnyPrivate(this.sensorsOf(sensorId))) steps.push(...this.steps("show phone", sensorId));
+		return steps;
 	}
 
-	/** Resumes all of a person's phones that have a stop. */
-	async resumeAll(personId: string): Promise<void> {
-		for (const room of this.#context.store.practiceRoomsOf(personId))
-			for (const [sensorId, sharing] of [...room.sharing])
-				if (hasOpenStop(stopsOf(sharing))) await this.resume(sensorId);
+	/** Returns the sensors of a person's phones that have a stop, optionally one with a given cause. */
+	stoppedOf(personId: string, cause?: Stop["cause"]): string[] {
+		return this.#context.store
+			.practiceRoomsOf(personId)
+			.flatMap((room) => [...room.sharing])
+			.filter(([id, sharing]) => hasOpenStop(stopsOf(sharing), cause) && this.sensorsOf(id).length > 0)
+			.map(([id]) => id);
 	}
 
 	/** Sets the visibility of any sensor. A phone's other sensors follow, but never become public. */
-	async setVisibility(sensorId: string, visibility: Visibility): Promise<void> {
-		const { ownership } = this.#context;
+	setVisibility(sensorId: string, visibility: Visibility): Promise<void> {
+		return this.#context.grants.commit(this.visibilitySteps(sensorId, visibility));
+	}
+
+	/** Returns the steps of {@link setVisibility}. */
+	visibilitySteps(
+		sensorId: string,
+		visibility: Visibility,
+		entries = this.#entries(sensorId),
+	): SharingStep[] {
 		const isPrivate = visibility === "private";
-		// The stop is stored first and ends last, so that a crash in between withholds.
-		if (isPrivate || this.#isAnyPrivate(this.sensorsOf(sensorId))) await this.apply("hide", sensorId);
-		await ownership.change(sensorId, { visibility });
-		for (const id of this.copiesOf(sensorId))
+		const ids = idsOf(entries);
+		const steps = isPrivate || this.#isAnyPrivate(ids) ? this.steps("hide phone", sensorId, entries) : [];
+		steps.push({ of: "visibility", sensorId, change: { visibility } });
+		for (const id of ids.filter((each) => each !== sensorId))
 			if (visibility !== "public" || this.#isAnyPrivate([id]))
-				await ownership.change(id, { visibility: isPrivate ? "private" : "room" });
-		if (!isPrivate) await this.apply("show", sensorId);
+				steps.push({
+					of: "visibility",
+					sensorId: id,
+					change: { visibility: isPrivate ? "private" : "room" },
+				});
+		if (!isPrivate) steps.push(...this.steps("show phone", sensorId, entries));
+		return steps;
 	}
 
 	/**
 	 * Keeps a phone's stop in force when one of its sensors enters a room by itself, at the start or the end of a practice.
-	 * Returns whether there is such a stop.
+	 * Returns no step without such a stop.
 	 */
-	async keepStop(room: Room, sensorId: string): Promise<boolean> {
-		if (room.practiceOf === undefined) return false;
+	keptStopSteps(room: Room, sensorId: string): SharingStep[] {
+		if (room.practiceOf === undefined) return [];
 		const entries = this.#entries(sensorId, room);
-		if (!hasOpenStop(stopsOfAll(entries))) return false;
-		await this.#change(room, sensorId, entries, (before) => ({ ...before, isPaused: true }));
-		if (this.#isAnyPrivate(idsOf(entries))) await this.setVisibility(sensorId, "private");
-		return true;
+		if (!hasOpenStop(stopsOfAll(entries))) return [];
+		const steps = [this.#step(room, sensorId, entries, { kind: "pause" })];
+		if (this.#isAnyPrivate(idsOf(entries))) steps.push(...this.visibilitySteps(sensorId, "private", entries));
+		return steps;
 	}
 
-	/** Writes the one grant of an upload. It has no audience if the phone had a stop at any time that the practice may cover. */
-	async addUpload(
-		room: Room,
-		sensorId: string,
-		{ earliestFrom, from, signals, until }: Upload,
-	): Promise<void> {
+	/** Adds the one grant of an upload. */
+	uploadSteps(room: Room, sensorId: string, upload: Upload): SharingStep[] {
+		const { from, until } = upload;
 		// The sensor of a former guest keeps all of its grants in their first practice room.
 		const home = this.#practiceRoomOf(sensorId) ?? room;
-		await this.keepStop(home, sensorId);
-		await this.#change(home, sensorId, this.#entries(sensorId, home), (before, now) => {
-			const possible =
-				earliestFrom === undefined
-					? { from, until }
-					: {
-							from: Math.min(from, earliestFrom),
-							until: Math.max(until, now.serverMs),
-							isGuess: true as const,
-						};
-			const audience = isStoppedDuring(before, possible) ? "none" : before.terms.history;
-			const grant: Grant = {
-				...possible,
-				audience,
-				signals,
-				deviceFrom: from,
-				deviceUntil: until,
-				isUpload: true,
-			};
-			const { grants } = interrupt(before, now.serverMs, now);
-			return { ...before, isPaused: true, grants: withUpload(grants, grant) };
-		});
+		const entries = this.#entries(sensorId, home);
+		const steps = this.keptStopSteps(home, sensorId);
+		steps.push(this.#step(home, sensorId, entries, { kind: "receive practice", ...upload }));
 		// If sharing has changed during the practice, a host must not keep a part of it in the stream.
-		for (const { sensorId: id, sharing } of this.#entries(sensorId)) {
+		for (const { sensorId: id, sharing } of entries) {
 			const ends = [...sharing.grants, ...stopsOf(sharing)].map((each) => each.until);
 			const hasChanged = ends.some((end) => end !== null && from < end && end < until);
-			if (hasChanged && !this.holdsUploads(id)) await this.#withhold(id, from, until, 0);
+			if (hasChanged && !this.holdsUploads(id)) steps.push(...this.#withhold(id, from, until, 0));
 		}
+		return steps;
 	}
 
 	/** Takes the samples of a practice from the hosts, in every sensor that has them. */
-	async takeBack({ clock_offsets, from_at, sensors, to_at }: SessionRow): Promise<void> {
+	takeBack({ clock_offsets, from_at, sensors, to_at }: SessionRow): Promise<void> {
 		const from = from_at.getTime();
 		const until = to_at?.getTime() ?? Infinity;
-		for (const id of sensors) await this.#withhold(id, from, until, clock_offsets[id]);
-		for (const id of sensors.filter((each) => this.holdsUploads(each)).flatMap((each) => this.copiesOf(each)))
-			await this.#withhold(id, from - STREAM_MARGIN_MS, until + STREAM_MARGIN_MS, 0);
+		const copies = sensors.flatMap((id) => this.copiesOf(id));
+		return this.#context.grants.commit([
+			...sensors.flatMap((id) => this.#withhold(id, from, until, clock_offsets[id])),
+			...copies.flatMap((id) => this.#withhold(id, from - STREAM_MARGIN_MS, until + STREAM_MARGIN_MS, 0)),
+		]);
 	}
 
-	/** Removes a period of server time from a sensor's grants of practice. A phone's clock has no offset. */
-	async #withhold(
-		sensorId: string,
-		from: number,
-		until: number,
-		clockOffsetMs: number | undefined,
-	): Promise<void> {
-		const { grants, store } = this.#context;
-		const change = (before: Sharing, now: Moment): Sharing => {
-			const offsetMs = Math.round(clockOffsetMs ?? now.offsetMs);
-			const withheld: Grant = {
-				audience: "none",
-				from,
-				until,
-				deviceFrom: from - offsetMs,
-				deviceUntil: until - offsetMs,
-				isUpload: true,
-			};
-			const closed = interrupt(before, now.serverMs, now);
-			// A later upload at these times must find that they are withheld.
-			if (this.holdsUploads(sensorId)) return { ...closed, grants: withUpload(closed.grants, withheld) };
-			return { ...closed, grants: withoutTimes(closed.grants, rangeOf(withheld, 0)) };
-		};
-		for (const room of store.ofSensor(sensorId).filter(isPracticeRoom))
-			await grants.change(room.id, sensorId, (before, now) => before && change(before, now));
+	#withhold(sensorId: string, from: number, until: number, clockOffsetMs: number | undefined): SharingStep[] {
+		const holdsUploads = this.holdsUploads(sensorId);
+		const events: GrantEvent[] = [{ kind: "withhold practice", from, until, clockOffsetMs, holdsUploads }];
+		const rooms = this.#context.store.ofSensor(sensorId).filter(isPracticeRoom);
+		return rooms.map(({ id }) => ({ of: "sensor", roomId: id, sensorId, events }));
 	}
 
-	/** Changes a sensor's state. A sensor without stored stops starts with those of its phone. */
-	#change(
-		room: Room,
-		sensorId: string,
-		phone: readonly Entry[],
-		change: (before: Sharing, now: Moment) => Sharing,
-	): Promise<void> {
-		const { grants, ownership } = this.#context;
-		const first = newSharing(ownership.resource(sensorId).owner, termsOf(room), true);
-		return grants.change(room.id, sensorId, (before = first, now) => {
-			const stops = before.stops === undefined ? stopsOfAll(phone) : stopsOf(before);
-			const after = change({ ...before, stops }, now);
-			// Uploads have closed grants only.
-			return this.holdsUploads(sensorId) ? { ...after, isPaused: true } : after;
-		});
+	#step(room: Room, sensorId: string, phone: readonly Entry[], event: GrantEvent): SharingStep {
+		const first = newSharing(this.#context.ownership.resource(sensorId).owner, termsOf(room), true);
+		const events: GrantEvent[] = [{ kind: "join phone", first, stops: stopsOfAll(phone) }, event];
+		// Uploads have closed grants only.
+		if (this.holdsUploads(sensorId)) events.push({ kind: "pause" });
+		return { of: "sensor", roomId: room.id, sensorId, events };
 	}
 
 	#entries(sensorId: string, practiceRoom = this.#practiceRoomOf(sensorId)): Entry[] {

@@ -2,12 +2,81 @@ import {
 	clipRanges,
 	coveredBy,
 	type Grant,
+	isStoppedDuring,
 	mergeRanges,
 	type ReadableRange,
 	rangeOf,
+	type Sharing,
 	subtractRanges,
 } from "../../../policy/grants.ts";
 import { MAX_RECORDINGS } from "../../recordings/recording-rows.ts";
+import { interrupt } from "../../rooms/sharing/grant-changes.ts";
+import type { Moment } from "../../rooms/sharing/moment.ts";
+
+/** A practice that reaches the server after its end. Times are server times in ms. */
+export interface Upload {
+	readonly from: number;
+	/** Exclusive. */
+	readonly until: number;
+	/** The earliest possible start, if the times are a guess. */
+	readonly earliestFrom: number | undefined;
+	readonly signals: readonly string[];
+}
+
+/** A period of server time that a sensor's grants of practice must no longer cover. */
+export interface Withheld extends Pick<Upload, "from" | "until"> {
+	/** Default: the sensor's present offset. A phone's clock has none. */
+	readonly clockOffsetMs: number | undefined;
+	readonly holdsUploads: boolean;
+}
+
+/** Adds the one grant of an upload. It has no audience if the phone had a stop at any time that the practice may cover. */
+export function withPractice(
+	before: Sharing,
+	{ earliestFrom, from, signals, until }: Upload,
+	now: Moment,
+): Sharing {
+	const possible =
+		earliestFrom === undefined
+			? { from, until }
+			: {
+					from: Math.min(from, earliestFrom),
+					until: Math.max(until, now.serverMs),
+					isGuess: true as const,
+				};
+	const audience = isStoppedDuring(before, possible) ? "none" : before.terms.history;
+	const grant: Grant = {
+		...possible,
+		audience,
+		signals,
+		deviceFrom: from,
+		deviceUntil: until,
+		isUpload: true,
+	};
+	const { grants } = interrupt(before, now.serverMs, now);
+	return { ...before, isPaused: true, grants: withUpload(grants, grant) };
+}
+
+/** Takes a period from the hosts. */
+export function withoutPractice(
+	before: Sharing,
+	{ clockOffsetMs, from, holdsUploads, until }: Withheld,
+	now: Moment,
+): Sharing {
+	const offsetMs = Math.round(clockOffsetMs ?? now.offsetMs);
+	const withheld: Grant = {
+		audience: "none",
+		from,
+		until,
+		deviceFrom: from - offsetMs,
+		deviceUntil: until - offsetMs,
+		isUpload: true,
+	};
+	const closed = interrupt(before, now.serverMs, now);
+	// A later upload at these times must find that they are withheld.
+	if (holdsUploads) return { ...closed, grants: withUpload(closed.grants, withheld) };
+	return { ...closed, grants: withoutTimes(closed.grants, rangeOf(withheld, 0)) };
+}
 
 /**
  * Adds the grant of an uploaded practice to a sensor's closed grants.

@@ -2,8 +2,10 @@ import { type Kysely, type Selectable, sql } from "kysely";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import type { Outbox } from "../../../infrastructure/database/outbox.ts";
 import type { Schema } from "../../../infrastructure/database/schema.ts";
-import { UUID } from "../../../infrastructure/database/uuid-v7.ts";
+import { onlyUuids, UUID } from "../../../infrastructure/database/uuid-v7.ts";
 import type { Sharing } from "../../../policy/grants.ts";
+import { isGuestId } from "../../../policy/identity.ts";
+import type { StoredPractice } from "../../practice/practice-events.ts";
 import type { RoomEvent } from "../room.ts";
 
 /** A stored {@link Sharing}, with its sensor and room. */
@@ -30,6 +32,8 @@ export interface SensorTransaction {
 	readonly publicSharing: Sharing | undefined;
 	writePublic(sharing: Sharing | undefined): Promise<unknown>;
 	read(roomId?: string): Promise<StoredSharing[]>;
+	/** Whether this transaction has stored the sensor's state in a room. */
+	hasWritten(roomId: string): boolean;
 	/** Stores the sensor's state in a room together with the room's event. Undefined deletes the state. */
 	write(roomId: string, sharing: Sharing | undefined, event: RoomEvent): Promise<void>;
 }
@@ -67,6 +71,8 @@ export const toSharing = (row: GrantRow): Sharing => ({
 export class GrantRows {
 	readonly #database: DatabaseRef;
 	readonly #outbox: Outbox<RoomEvent>;
+	/** The pairs of room and sensor that each transaction has written. */
+	readonly #written = new WeakMap<Kysely<Schema>, Set<string>>();
 
 	constructor(database: DatabaseRef, outbox: Outbox<RoomEvent>) {
 		this.#database = database;
@@ -92,6 +98,52 @@ export class GrantRows {
 		}));
 	}
 
+	/** Returns a person's grants of practice in one room or in all, including deleted rooms. A transaction locks them. */
+	async readPractice(
+		personId: string,
+		roomId?: string,
+		db = this.#kysely,
+	): Promise<(StoredPractice & { readonly roomId: string })[]> {
+		if (roomId !== undefined && !UUID.test(roomId)) return [];
+		const rows = await db
+			.selectFrom(membershipsOf(personId))
+			.select(["room_id", "practice_grants"])
+			.select(sql<Date | null>`(select deleted_at from rooms where rooms.id = room_id)`.as("deleted_at"))
+			.where(isMember(personId))
+			.$if(roomId !== undefined, (query) => query.where("room_id", "=", roomId!))
+			.$if(db.isTransaction, (query) => query.forNoKeyUpdate())
+			.execute();
+		return rows.map((row) => ({
+			roomId: row.room_id,
+			grants: row.practice_grants,
+			roomDeletedAt: row.deleted_at?.getTime() ?? null,
+		}));
+	}
+
+	/** Stores a person's grants of practice together with the room's event. */
+	async writePractice(
+		db: Kysely<Schema>,
+		{ personId, roomId }: { personId: string; roomId: string },
+		grants: StoredPractice["grants"],
+		event: RoomEvent,
+	): Promise<void> {
+		await db
+			.updateTable(membershipsOf(personId))
+			.set({ practice_grants: JSON.stringify(grants) })
+			.where("room_id", "=", roomId)
+			.where(isMember(personId))
+			.execute();
+		await db.insertInto("outbox").values(this.#outbox.row(roomId, event)).execute();
+	}
+
+	/** Runs `work` in a transaction that locks the grants of sensors and people. Their fixed order prevents deadlocks. */
+	lockAll<T>(ids: readonly string[], work: (db: Kysely<Schema>) => Promise<T>): Promise<T> {
+		return this.#kysely.transaction().execute(async (db) => {
+			for (const id of new Set(ids.toSorted())) await lockGrants(db, id);
+			return work(db);
+		});
+	}
+
 	/** Runs `work` in a transaction that locks a sensor. `running` is a transaction to use instead of a new one. */
 	lock<T>(
 		sensorId: string,
@@ -99,13 +151,14 @@ export class GrantRows {
 		running?: Kysely<Schema>,
 	): Promise<T> {
 		const locked = async (db: Kysely<Schema>): Promise<T> => {
-			// A sensor has no row to lock before its first sample. Unlike a session lock, this one works behind a pooler.
-			await sql`select pg_advisory_xact_lock(hashtextextended(${`grants of ${sensorId}`}, 0))`.execute(db);
+			await lockGrants(db, sensorId);
 			const sensor = await db
 				.selectFrom("sensors")
 				.select(["public_sharing", "visibility"])
 				.where("external_id", "=", sensorId)
 				.executeTakeFirst();
+			const written = this.#written.get(db) ?? new Set();
+			this.#written.set(db, written);
 			return work({
 				db,
 				isPrivate: sensor?.visibility === "private",
@@ -117,7 +170,9 @@ export class GrantRows {
 						.where("external_id", "=", sensorId)
 						.execute(),
 				read: (roomId) => this.read({ roomId, sensorId }, db),
+				hasWritten: (roomId) => written.has(roomId + sensorId),
 				write: async (roomId, sharing, event) => {
+					written.add(roomId + sensorId);
 					await write(db, { room_id: roomId, sensor_id: sensorId }, sharing);
 					await db.insertInto("outbox").values(this.#outbox.row(roomId, event)).execute();
 				},
@@ -150,6 +205,17 @@ export class GrantRows {
 		return this.#database.get().kysely;
 	}
 }
+
+/** A sensor has no row to lock before its first sample. Unlike a session lock, this one works behind a pooler. */
+const lockGrants = (db: Kysely<Schema>, id: string): Promise<unknown> =>
+	sql`select pg_advisory_xact_lock(hashtextextended(${`grants of ${id}`}, 0))`.execute(db);
+
+const membershipsOf = (personId: string) => (isGuestId(personId) ? "room_guests" : "room_memberships");
+
+const isMember = (personId: string) =>
+	isGuestId(personId)
+		? sql<boolean>`guest_id = ${personId} and role is not null`
+		: sql<boolean>`user_id = any(${onlyUuids([personId])}::uuid[])`;
 
 async function write(
 	db: Kysely<Schema>,

@@ -4,24 +4,24 @@ import type { Kysely } from "kysely";
 import type { Schema } from "../../../infrastructure/database/schema.ts";
 import type { Retries } from "../../../infrastructure/retries.ts";
 import { type Grant, isActive, type Sharing } from "../../../policy/grants.ts";
+import { afterPracticeEvent } from "../../practice/practice-events.ts";
 import type { OwnerChange } from "../../sensor-index/owner-rows.ts";
 import type { ChangeWithGrants, Ownership } from "../../sensor-index/ownership.ts";
 import type { SensorRecord } from "../../sensors/live/sensor-record.ts";
 import type { Room, RoomEvent } from "../room.ts";
 import type { RoomStore } from "../room-store.ts";
 import { changePublic, followClock, settle } from "./grant-changes.ts";
+import { afterEvent, type GrantEvent } from "./grant-events.ts";
 import type { GrantRows, SensorTransaction } from "./grant-rows.ts";
 import { type Moment, type MomentContext, momentOf } from "./moment.ts";
+import type { PracticeStep, SensorStep, SharingStep, VisibilityStep } from "./sharing-step.ts";
 
 /** Maximum number of sensors per room. */
 const MAX_SENSORS = 2_000;
 
-/** Returns a sensor's new state in a room. Undefined means that the sensor has none. */
-export type SharingChange = (sharing: Sharing | undefined, now: Moment) => Sharing | undefined;
-
 /** Dependencies of {@link GrantStore}. */
 export interface GrantStoreContext extends MomentContext {
-	readonly ownership: Pick<Ownership, "change" | "resource">;
+	readonly ownership: Pick<Ownership, "change" | "resource" | "store" | "storeVisibility">;
 	readonly retries: Pick<Retries, "run">;
 	readonly rows: GrantRows;
 	readonly store: Pick<RoomStore, "enqueue" | "find" | "follow" | "ofSensor" | "setSharing">;
@@ -33,6 +33,14 @@ interface Before {
 	readonly roomDeletedAt: number | null;
 }
 
+/** What is left to do in memory after a step has been committed. */
+interface Effect {
+	/** Runs in the queues of the change's rooms. */
+	apply?(): unknown;
+	/** Reloads rooms, which waits for their queues. */
+	load?(): Promise<void>;
+}
+
 /**
  * The only writer of grants.
  *
@@ -40,6 +48,7 @@ interface Before {
  * 1. A change starts from the stored state, under a lock on the sensor. A node whose memory is behind therefore cannot
  *    undo a stop. Deleted rooms are changed in the same way.
  * 2. A private sensor has no open grant, and a change of its owner or visibility is stored together with its grants.
+ * 3. The steps of one change are stored together or not at all.
  */
 export class GrantStore {
 	readonly #context: GrantStoreContext;
@@ -48,53 +57,44 @@ export class GrantStore {
 		this.#context = context;
 	}
 
-	/**
-	 * Changes a sensor's state in one room.
-	 *
-	 * @param worksInOutage Whether the change applies in memory and is stored later if it cannot be stored now, as a
-	 * device's visit must.
-	 * @throws SensoctoError `room_full`, `storage_unavailable`, or the error thrown by `change`
-	 */
-	async change(
-		roomId: string,
-		sensorId: string,
-		change: SharingChange,
-		worksInOutage = false,
-	): Promise<void> {
-		const { retries, rows, store } = this.#context;
-		await store.enqueue(roomId, async () => {
-			const now = await momentOf(this.#context, sensorId);
+	/** Stores a change in one transaction. @throws SensoctoError `room_full`, `storage_unavailable`, or an event's error */
+	async commit(steps: readonly SharingStep[]): Promise<void> {
+		if (steps.length === 0) return;
+		const { store } = this.#context;
+		let run = async (): Promise<Effect[]> => {
+			const effects = await this.#store(steps);
+			for (const { apply } of effects) await apply?.();
+			return effects;
+		};
+		// All changes enter the rooms' queues in the same order, so no two can wait for each other.
+		const roomIds = steps.flatMap((step) => (step.of === "sensor" ? step.roomId : []));
+		for (const roomId of new Set(roomIds.sort())) {
+			const inner = run;
+			run = () => store.enqueue(roomId, inner);
+		}
+		for (const { load } of await run()) await load?.();
+	}
+
+	/** Commits a step of a device's visit. During an outage, it applies in memory and is stored later. @throws SensoctoError `room_full` */
+	async commitVisit(step: SensorStep): Promise<void> {
+		const { retries, store } = this.#context;
+		const { roomId, sensorId } = step;
+		const applyInMemory = async (error: unknown): Promise<void> => {
 			const room = store.find(roomId);
-			const next = (before: Before, isPrivate: boolean): [Sharing | undefined, RoomEvent | undefined] => {
-				const after = this.#apply(sensorId, before, change, now, isPrivate);
-				const event = eventOf(sensorId, before.sharing, after);
-				if (event?.kind === "sensor added" && room !== undefined && room.sensors.size >= MAX_SENSORS)
-					throw new SensoctoError("room_full", { limit: MAX_SENSORS, of: phrase`sensors in a room` });
-				return [after, event];
-			};
-			let result: ReturnType<typeof next>;
-			try {
-				result = await rows.lock(sensorId, async (transaction) => {
-					const before = (await this.#read(transaction, sensorId, roomId)).get(roomId) ?? NONE;
-					const [after, event] = next(before, transaction.isPrivate);
-					if (event !== undefined) await transaction.write(roomId, after, event);
-					return [after, event];
-				});
-				if (result[1] !== undefined) room?.unstored.delete(sensorId);
-			} catch (error) {
-				if (!worksInOutage || room === undefined) throw error;
-				result = next(inMemory(room, sensorId), false);
-				if (result[1] === undefined) return;
-				room.unstored.add(sensorId);
-				// Awaiting the step would deadlock, because it queues behind this change.
-				void retries.run(`store the visit of sensor ${sensorId} in room ${roomId}`, () =>
-					store.enqueue(roomId, () => this.#storeLate(roomId, sensorId)),
-				);
-			}
-			// The stored state can differ from this node's memory even if the change did nothing.
-			const [after, event = eventOf(sensorId, room?.sharing.get(sensorId), after)] = result;
-			if (room !== undefined && event !== undefined) await store.setSharing(room, sensorId, after, event);
-		});
+			if (room === undefined) throw error;
+			const now = await momentOf(this.#context, sensorId);
+			const [after, event] = this.#next(step, inMemory(room, sensorId), now, this.#isPrivate(sensorId));
+			if (event === undefined) return;
+			room.unstored.add(sensorId);
+			// Awaiting the step would deadlock, because it queues behind this change.
+			void retries.run(`store the visit of sensor ${sensorId} in room ${roomId}`, () =>
+				store.enqueue(roomId, () => this.#storeLate(roomId, sensorId)),
+			);
+			await store.setSharing(room, sensorId, after, event);
+		};
+		await store.enqueue(roomId, () =>
+			this.#store([step]).then(([effect]) => effect?.apply?.(), applyInMemory),
+		);
 	}
 
 	/** Keeps the samples of a stopped sensor out of its closed grants, after its device's clock was set. */
@@ -114,35 +114,12 @@ export class GrantStore {
 		change: OwnerChange,
 		write: (db: Kysely<Schema>) => Promise<void>,
 	): ReturnType<ChangeWithGrants> {
-		const { isSamePerson, keepsRoomsHidden, owner, visibility } = change;
-		const { ownership, rows } = this.#context;
 		const now = await momentOf(this.#context, sensorId);
-		const events = new Map<string, RoomEvent>();
-		const publicSharing = await rows.lock(sensorId, async (transaction) => {
-			const { isPrivate } = transaction;
-			const isNewOwner = owner !== undefined && owner !== ownership.resource(sensorId).owner;
-			const reveals = isPrivate && (visibility ?? "private") !== "private" && !keepsRoomsHidden;
-			for (const [roomId, before] of await this.#read(transaction, sensorId)) {
-				let after = this.#apply(sensorId, before, (same) => same, now, isPrivate || visibility === "private");
-				if (after && reveals) after = settle({ ...after, isHidden: false }, now, before.roomDeletedAt);
-				if (after && isNewOwner) after = isSamePerson ? { ...after, owner } : undefined;
-				const event = eventOf(sensorId, before.sharing, after);
-				if (event === undefined) continue;
-				await transaction.write(roomId, after, event);
-				events.set(roomId, event);
-			}
+		return this.#context.rows.lock(sensorId, async (transaction) => {
+			const changed = await this.#changeGrants(transaction, sensorId, change, now);
 			await write(transaction.db);
-			const own = isNewOwner && !isSamePerson ? undefined : transaction.publicSharing;
-			const after = changePublic(
-				own,
-				change,
-				visibility === undefined ? isPrivate : visibility === "private",
-				now,
-			);
-			if (!isDeepStrictEqual(after, transaction.publicSharing)) await transaction.writePublic(after);
-			return after;
+			return changed;
 		});
-		return { load: () => this.#load(sensorId, events), publicSharing };
 	}
 
 	/**
@@ -174,6 +151,135 @@ export class GrantStore {
 		return this.#context.rows.lock(sensorId, write, db);
 	}
 
+	async #store(steps: readonly SharingStep[]): Promise<Effect[]> {
+		const { clock, ownership, rows } = this.#context;
+		// These need connections of their own, for which a transaction must not wait.
+		const moments = new Map<string, Moment>();
+		for (const step of steps.filter((each) => each.of !== "practice")) {
+			if (step.of === "visibility") await ownership.store(step.sensorId);
+			if (!moments.has(step.sensorId))
+				moments.set(step.sensorId, await momentOf(this.#context, step.sensorId));
+		}
+		const serverMs = clock.now();
+		/** The sensors that are private in memory, and whose visibility no step has replaced. */
+		const privateIds = new Set([...moments.keys()].filter((id) => this.#isPrivate(id)));
+		const storeLocked = (
+			step: SensorStep | VisibilityStep,
+			transaction: SensorTransaction,
+		): Promise<Effect> => {
+			const now = { ...moments.get(step.sensorId)!, serverMs };
+			if (step.of === "sensor")
+				return this.#storeEvents(transaction, step, now, privateIds.has(step.sensorId));
+			if (step.change.visibility !== undefined) privateIds.delete(step.sensorId);
+			return this.#storeVisibility(transaction, step, now);
+		};
+		const ids = steps.map((step) => (step.of === "practice" ? step.personId : step.sensorId));
+		return rows.lockAll(ids, async (db) => {
+			const effects: Effect[] = [];
+			for (const step of steps) {
+				if (step.of === "practice") effects.push(await this.#storePractice(db, step, serverMs));
+				else effects.push(await rows.lock(step.sensorId, (locked) => storeLocked(step, locked), db));
+			}
+			return effects;
+		});
+	}
+
+	async #storeEvents(
+		transaction: SensorTransaction,
+		step: SensorStep,
+		now: Moment,
+		isPrivate: boolean,
+	): Promise<Effect> {
+		const { store } = this.#context;
+		const { roomId, sensorId } = step;
+		const before = (await this.#read(transaction, sensorId, roomId)).get(roomId) ?? NONE;
+		const [after, written] = this.#next(step, before, now, isPrivate || transaction.isPrivate);
+		if (written !== undefined) await transaction.write(roomId, after, written);
+		const apply = async (): Promise<void> => {
+			const room = store.find(roomId);
+			if (written !== undefined) room?.unstored.delete(sensorId);
+			// The stored state can differ from this node's memory even if the change did nothing.
+			const event = written ?? eventOf(sensorId, room?.sharing.get(sensorId), after);
+			if (room !== undefined && event !== undefined) await store.setSharing(room, sensorId, after, event);
+		};
+		return { apply };
+	}
+
+	async #storeVisibility(
+		transaction: SensorTransaction,
+		{ change, sensorId }: VisibilityStep,
+		now: Moment,
+	): Promise<Effect> {
+		const { load, publicSharing } = await this.#changeGrants(transaction, sensorId, change, now);
+		const apply = await this.#context.ownership.storeVisibility(
+			sensorId,
+			change,
+			publicSharing,
+			transaction.db,
+		);
+		return { apply, load };
+	}
+
+	async #storePractice(db: Kysely<Schema>, step: PracticeStep, serverMs: number): Promise<Effect> {
+		const { rows, store } = this.#context;
+		const [before] = await rows.readPractice(step.personId, step.roomId, db);
+		if (before === undefined) return {};
+		const after = afterPracticeEvent(step.event, before, serverMs);
+		if (isDeepStrictEqual(before.grants, after)) return {};
+		const event: RoomEvent = { kind: "practice sharing changed" };
+		await rows.writePractice(db, step, after, event);
+		return { load: () => store.follow(step.roomId, event) };
+	}
+
+	/** Stores the effect of a new owner or visibility on all of a sensor's grants. */
+	async #changeGrants(
+		transaction: SensorTransaction,
+		sensorId: string,
+		change: OwnerChange,
+		now: Moment,
+	): ReturnType<ChangeWithGrants> {
+		const { isSamePerson, keepsRoomsHidden, owner, visibility } = change;
+		const wasPrivate = transaction.isPrivate;
+		const isPrivate = visibility === undefined ? wasPrivate : visibility === "private";
+		const isNewOwner = owner !== undefined && owner !== this.#context.ownership.resource(sensorId).owner;
+		const reveals = wasPrivate && !isPrivate && !keepsRoomsHidden;
+		const events = new Map<string, RoomEvent>();
+		for (const [roomId, before] of await this.#read(transaction, sensorId)) {
+			let after = this.#apply(sensorId, before, [], now, wasPrivate || isPrivate);
+			if (after && reveals) after = settle({ ...after, isHidden: false }, now, before.roomDeletedAt);
+			if (after && isNewOwner) after = isSamePerson ? { ...after, owner } : undefined;
+			const event = eventOf(sensorId, before.sharing, after);
+			if (event === undefined) continue;
+			await transaction.write(roomId, after, event);
+			events.set(roomId, event);
+		}
+		const own = isNewOwner && !isSamePerson ? undefined : transaction.publicSharing;
+		const publicSharing = changePublic(own, change, isPrivate, now);
+		if (!isDeepStrictEqual(publicSharing, transaction.publicSharing))
+			await transaction.writePublic(publicSharing);
+		return { load: () => this.#load(sensorId, events), publicSharing };
+	}
+
+	/** Returns the state after a step, and the room's event unless nothing changes. */
+	#next(
+		{ events, roomId, sensorId }: SensorStep,
+		before: Before,
+		now: Moment,
+		isPrivate: boolean,
+	): [Sharing | undefined, RoomEvent | undefined] {
+		const after = this.#apply(sensorId, before, events, now, isPrivate);
+		const event = eventOf(sensorId, before.sharing, after);
+		const count = this.#context.store.find(roomId)?.sensors.size ?? 0;
+		if (event?.kind === "sensor added" && count >= MAX_SENSORS)
+			throw new SensoctoError("room_full", { limit: MAX_SENSORS, of: phrase`sensors in a room` });
+		return [after, event];
+	}
+
+	#isPrivate(sensorId: string): boolean {
+		const { isNew, visibility } = this.#context.ownership.resource(sensorId);
+		return visibility === "private" && isNew !== true;
+	}
+
 	/** Stores a visit that applies only in memory. A stop that another node has stored meanwhile wins. */
 	async #storeLate(roomId: string, sensorId: string): Promise<void> {
 		const { rows, store } = this.#context;
@@ -183,7 +289,13 @@ export class GrantStore {
 		const sharing = await rows.lock(sensorId, async (transaction) => {
 			const [stored] = await transaction.read(roomId);
 			const before = (await this.#read(transaction, sensorId, roomId)).get(roomId) ?? NONE;
-			const after = this.#apply(sensorId, before, (same) => same, now, transaction.isPrivate);
+			const after = this.#apply(
+				sensorId,
+				before,
+				[],
+				now,
+				transaction.isPrivate || this.#isPrivate(sensorId),
+			);
 			const event = eventOf(sensorId, stored?.sharing, after);
 			if (event !== undefined) await transaction.write(roomId, after, event);
 			return after;
@@ -204,16 +316,16 @@ export class GrantStore {
 	#apply(
 		sensorId: string,
 		{ roomDeletedAt, sharing }: Before,
-		change: SharingChange,
+		events: readonly GrantEvent[],
 		now: Moment,
 		isPrivate: boolean,
 	): Sharing | undefined {
-		const { isNew, owner, visibility } = this.#context.ownership.resource(sensorId);
+		const { owner } = this.#context.ownership.resource(sensorId);
 		const own = sharing?.owner === owner ? sharing : undefined;
-		const after = change(own, now);
+		const after = events.reduce((state, event) => afterEvent(event, state, now), own);
 		// Grants of another owner are void, but this node may only be late in learning of a transfer.
 		if (after === undefined) return own === undefined ? sharing : undefined;
-		const isHidden = after.isHidden || isPrivate || (visibility === "private" && isNew !== true);
+		const isHidden = after.isHidden || isPrivate;
 		return settle(
 			{ ...after, isHidden, isWithdrawn: after.isWithdrawn && after.isPaused },
 			now,
@@ -232,7 +344,8 @@ export class GrantStore {
 		for (const room of roomId === undefined ? store.ofSensor(sensorId) : [store.find(roomId)]) {
 			const stored = room && found.get(room.id)?.sharing;
 			const isStopped = stored !== undefined && (stored.isPaused || stored.isHidden);
-			if (room?.unstored.has(sensorId) && !isStopped) found.set(room.id, inMemory(room, sensorId));
+			if (room?.unstored.has(sensorId) && !isStopped && !transaction.hasWritten(room.id))
+				found.set(room.id, inMemory(room, sensorId));
 		}
 		return found;
 	}
