@@ -11,11 +11,13 @@ import {
 	startTemporaryDatabase,
 	type TemporaryDatabase,
 } from "../../src/infrastructure/database/temporary-database.ts";
+import { uuidV7 } from "../../src/infrastructure/database/uuid-v7.ts";
 import { BackupFile } from "../../src/storage/backup/backup-file.ts";
 import { Caller } from "../harness/access-fixture.ts";
 import { type Answer, BrowserSession, register } from "../harness/browser-session.ts";
 import { connect } from "../harness/cluster-clients.ts";
 import { DocumentPage } from "../harness/document-page.ts";
+import { finishedPractice } from "../harness/finished-practice.ts";
 import { packHistory } from "../harness/pack-history.ts";
 import { embeddedConnection } from "../harness/query-database.ts";
 import { recordedResponse } from "../harness/released-responses.ts";
@@ -122,7 +124,7 @@ async function extendTokens(server: TestServer, release: string): Promise<void> 
 function recordedAnswers(release: string) {
 	return JSON.parse(
 		read(FIXTURES, release, "answers.json").replaceAll('"expires_at": "2036', '"expires_at": "3036'),
-		(key, value) => (key === "trends" ? mainTrendOf(value) : value),
+		(key, value) => (key === "trends" && release === "bd038824" ? mainTrendOf(value) : value),
 	);
 }
 
@@ -181,6 +183,8 @@ const WITH_ACCOUNTS = [
 	// Only the directory has stored results, so the same reports are read from them and computed again.
 	{ release: "bd038824", source: "a data directory", launch: launchOnArchive },
 	{ release: "bd038824", source: "an encrypted backup", launch: launchOnEncryptedBackup },
+	{ release: "9ada8f91", source: "a data directory", launch: launchOnArchive },
+	{ release: "9ada8f91", source: "an encrypted backup", launch: launchOnEncryptedBackup },
 ].filter(({ launch, release }) => launch !== launchOnArchive || archiveOf(release) !== undefined);
 
 /** Tables that record when the server ran, which it did between a release's two backups. */
@@ -217,7 +221,11 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 		token: { authorization: `Bearer ${keys.access_token}` },
 	};
 	const people = ["owner", "member", "maker", "learner"].filter((name) => name in answers);
-	const personalTokens: Record<string, string> = { ...keys.studio_tokens, ...keys.course_tokens };
+	const personalTokens: Record<string, string> = {
+		...keys.studio_tokens,
+		...keys.course_tokens,
+		...keys.circle_tokens,
+	};
 	let server: TestServer;
 
 	const as = (name: string) => new Caller(server, personalTokens[name]!);
@@ -238,7 +246,7 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 
 	it.each(STAGES)("returns the accounts, samples, room and files, %s", async (stage) => {
 		await advance(server, release, stage);
-		for (const name of [...people, ...Object.keys(personalTokens)]) {
+		for (const name of [...people, ...Object.keys(personalTokens).filter((each) => each in answers)]) {
 			const headers = headersOf(name);
 			for (const [route, expected] of Object.entries<object>(answers[name]))
 				expect(await recordedResponse(server, route, headers), `${name}: ${route}`).toMatchObject(expected);
@@ -541,6 +549,70 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 			for (const recipe of [{ ...vat, columns: { raw: { factor: 1 } } }, vat])
 				offers.push((await as("grower").ok("PUT", "/api/sensors/vat/recipe", { recipe })).conversions);
 			expect(offers).toMatchObject(answers["an awaited conversion"]);
+		});
+	});
+
+	// The walker shares their practice with the guide. Their phone `tablet` is withdrawn, and `spare` is private.
+	describe.runIf("circle" in keys)("the circle", () => {
+		const isCurrent = (name: string): boolean => Date.now() < keys.until?.[name] * 1_000;
+		const exported = (name: string, query: string) =>
+			recordedResponse(server, `/api/export?sensors=${query}&format=ndjson`, headersOf(name));
+
+		it("returns the stored recipes, accepted conversions and custom webhook", async () => {
+			for (const sensor of ["tariff", "barrel", "churn"]) await expectRecipe(as("tinker"), sensor);
+			for (const [sensor, expected] of Object.entries<object>(answers["accepted offers"])) {
+				const { edits } = await as("tinker").ok("GET", `/api/sensors/${sensor}/edits`);
+				expect(edits.map((edit: object) => ({ ...edit, undo_problem: null }))).toMatchObject(expected);
+			}
+			const { thresholds } = await as("keeper").ok("GET", "/api/me/thresholds");
+			expect(thresholds).toContainEqual(expect.objectContaining(answers["a custom webhook"]));
+		});
+
+		it("computes the same statistics", async () => {
+			const round = (_: string, value: unknown) =>
+				typeof value === "number" ? Number(value.toFixed(6)) : value;
+			for (const [query, expected] of Object.entries<object>(answers.statistics)) {
+				const route = `/api/sensors/mains/attributes/${query}&from=2026-10-24&to=2026-10-26&zone=Europe/Berlin`;
+				expect(JSON.parse(JSON.stringify(await as("tinker").ok("GET", route), round)), query).toMatchObject(
+					expected,
+				);
+			}
+		});
+
+		it("replaces the sample at an exact timestamp", async () => {
+			await as("tinker").ok("POST", "/api/sensors/tariff/data", { time: "2027-01-05T11:00:00", price: 25 });
+			await expect
+				.poll(() => exported("tinker", "tariff&from=2027-01-01T00:00:00Z&to=2027-01-06T00:00:00Z"), WITHIN)
+				.toEqual(answers["an exact timestamp"][0]);
+		});
+
+		it.runIf(isCurrent("guests' devices"))("keeps the guests' devices", async () => {
+			for (const [name, token] of Object.entries<string>(keys.guest_tokens)) {
+				const get = (route: string) => recordedResponse(server, route, { authorization: `Bearer ${token}` });
+				expect([await get("/api/me/devices"), await get("/api/sessions")], name).toMatchObject(
+					answers["guests' devices"][name],
+				);
+			}
+		});
+
+		it.runIf(isCurrent("late uploads"))("applies a stored stop to a practice that has waited", async () => {
+			for (const { body, id } of Object.values<Answer["body"]>(keys.late_uploads))
+				await as("rambler").ok("PUT", `/api/practice/${id}`, body);
+			for (const [name, expected] of Object.entries(answers["late uploads"]))
+				expect(await exported(name, keys.phones.drawer), name).toEqual(expected);
+		});
+
+		it("keeps a stored withdrawal when the person shares with another room", async () => {
+			const walker = as("walker");
+			const room = await as("tinker").room(walker);
+			await walker.ok("PUT", `${room.path}/practice`);
+			const id = uuidV7(Date.now());
+			const practice = finishedPractice(keys.walker, Date.now(), 1);
+			await walker.ok("PUT", `/api/practice/${id}`, {
+				...practice,
+				device: { id: "tablet", name: "Tablet" },
+			});
+			expect(Object.keys(await responsesTo(`/api/sessions/${id}`, ["guide", "tinker"]))).toEqual(["tinker"]);
 		});
 	});
 });
