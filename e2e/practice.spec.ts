@@ -413,17 +413,17 @@ test("My data says whether hosts can read a phone's practice", async ({ browser,
 	await button(phone, "Withdraw").click();
 	await expect(phone.getByText("Visible to the hosts with whom")).toBeHidden();
 
-	// Home promises privacy only on the phone that has the stop.
+	// The stop applies to all devices. The phone that has withdrawn its practice cannot share it again.
 	const notice = phone.getByTestId("practice-paused");
 	await phone.goto("/?view=next");
 	await expect(phone.getByRole("switch")).toBeChecked();
-	await expect(notice).toHaveCount(0);
+	await expect(notice).toContainText("get no new practice.");
 	await phone.evaluate(
 		({ device, person_id }) => localStorage.setItem(`sensocto:sense:id:${person_id}`, device.id),
 		data,
 	);
 	await phone.reload();
-	await expect(notice).toContainText("no new practice from this device");
+	await expect(notice.getByRole("button")).toHaveText(["Resume"]);
 	await notice.getByRole("button").click();
 	await expect(notice).toHaveCount(0);
 });

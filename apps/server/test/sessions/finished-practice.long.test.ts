@@ -165,9 +165,9 @@ it("deletes and restores a practice in both of its phone's sensors", async () =>
 	expect(await countsFor(guest)).toEqual([0, 0]);
 	await guest.ok("POST", `${uploaded}/removals/${removal.id}/undo`);
 	expect(await countsFor(host)).toEqual([2, 2]);
-	await guest.ok("DELETE", streamed!);
-	expect(await countsFor(guest)).toEqual([0, 0]);
 	await guest.ok("DELETE", uploaded!);
+	expect(await countsFor(guest)).toEqual([0, 0]);
+	await guest.ok("DELETE", streamed!);
 	await guest.ok("POST", `${uploaded}/restore`);
 	expect(await countsFor(host)).toEqual([2, 2]);
 });

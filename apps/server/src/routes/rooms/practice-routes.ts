@@ -118,7 +118,7 @@ export function practiceRoutes(app: TypedApp, context: PracticeRoutesContext): v
 			config: { permission: "room:see", audit: "change sharing" },
 			schema: {
 				summary: "Resume sharing my practice with a room's hosts",
-				description: "The practice of the pause stays private.",
+				description: "The practice of the pause stays private, and other rooms stay paused.",
 				tags,
 				params,
 				body: z.object({ paused: z.literal(false) }),

@@ -24,7 +24,7 @@ const change = (request: () => Promise<unknown>): Promise<void> =>
 	<div class="vstack gap-2 {className}" data-testid="practice-paused">
 		<p class="text-soft wrap-anywhere" role="status">
 			<b class="font-semibold text-warn">Paused:</b>
-			{stop === "room"
+			{room.practice_paused
 				? `The hosts of ${room.name} get no new practice.`
 				: `The hosts of ${room.name} get no new practice from this device.`}
 		</p>
@@ -40,10 +40,10 @@ const change = (request: () => Promise<unknown>): Promise<void> =>
 			{#if stop === "room"}
 				<button
 					type="button"
-					class="btn btn-ghost px-2 text-link"
+					class="btn btn-ghost h-auto px-2 text-link"
 					onclick={() => change(() => practiceApi.share(room.id, true))}
 				>
-					Share all my practice
+					Share all my practice, including past pauses
 				</button>
 			{/if}
 		</div>

@@ -15,6 +15,7 @@ interface Props {
 /** The switch that shares the user's practice with the hosts of one of their rooms. */
 const { room, isBrief = false }: Props = $props();
 
+const hintId = $props.id();
 const attempt = new Attempt();
 let isShared = $derived(room.shares_practice === true);
 let hasJustShared = $state(false);
@@ -34,12 +35,18 @@ async function save(): Promise<void> {
 		type="checkbox"
 		role="switch"
 		aria-label={label}
+		aria-describedby={isShared ? undefined : hintId}
 		aria-checked={isShared}
 		class="toggle toggle-sm toggle-primary flex-none"
 		bind:checked={isShared}
 		onchange={save}
 	>
-	<span class="min-w-0 wrap-anywhere">{isBrief ? "Share my practice with the hosts" : label}</span>
+	<span class="min-w-0 wrap-anywhere">
+		<span>{isBrief ? "Share my practice with the hosts" : label}</span>
+		{#if !isShared}
+			<span id={hintId} class="block text-caption">Includes your earlier practice</span>
+		{/if}
+	</span>
 </label>
 {#if hasJustShared}
 	<p class="pb-2 text-caption" role="status">

@@ -20,7 +20,7 @@ function confirm(): void {
 	<div role="alertdialog" aria-label="Withdraw my data" aria-describedby="withdraw-effect">
 		<p id="withdraw-effect">
 			{#if isPractice}
-				Your hosts lose all practice of this device for good, and get no new practice from it until you
+				Your hosts lose all practice of this device for good, and get no new practice from you until you
 				resume. You keep your data. Files that they have already exported remain.
 			{:else}
 				The room loses everything you shared with it, including your practice and attached recordings, and

@@ -52,7 +52,9 @@ async function withdraw(): Promise<void> {
 		{/if}
 	</p>
 	{#if isPaused || isPrivate}
-		<button type="button" class="btn" onclick={() => change(resume)}>Resume sharing</button>
+		<button type="button" class="btn h-auto" onclick={() => change(resume)}>
+			Resume sharing with all my hosts
+		</button>
 	{/if}
 	{#if withdrawable.length > 0}
 		<WithdrawData isPractice withdraw={() => change(withdraw)} />
