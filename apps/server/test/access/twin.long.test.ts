@@ -14,7 +14,8 @@ it("computes nothing from the time before sharing or from a pause", async () => 
 		await run.send(5, HIDDEN);
 		await run.probe();
 		// Probing leaves a gap in the samples, which would restart the computations by itself.
-		await run.send(WARM_S, HIDDEN);
+		await run.send(WARM_S - 15, HIDDEN);
+		await run.send(15, { ...HIDDEN, isBuffered: true });
 		await run.pause(false);
 		await run.send(WARM_S);
 		await run.attach();

@@ -39,6 +39,8 @@ interface SendOptions {
 	readonly hasSecretSignal?: boolean;
 	/** How far the device's clock is ahead, in ms. */
 	readonly aheadMs?: number;
+	/** Whether Zoe's device keeps the samples, and sends them before its next live ones. */
+	readonly isBuffered?: boolean;
 }
 
 /** One of the two runs of a scenario. Ann hosts a room in which Bob shares a sensor. The twins differ in Zoe's hidden samples. */
@@ -66,6 +68,7 @@ export class TwinRun {
 	#openStream: SampleStream | undefined;
 	#isAnnAdmin = false;
 	#second = 0;
+	readonly #buffer: [t0: number, columns: object][] = [];
 	#finished: FinishedSession | undefined;
 
 	constructor(stepped: SteppedServer, twin: number, seed: number, routes: readonly Route[]) {
@@ -188,7 +191,7 @@ export class TwinRun {
 	/** Lets both devices send for some seconds. Zoe's temperature has an outlier near the end. */
 	async send(
 		seconds: number,
-		{ aheadMs = 0, hasSecretSignal = true, isHidden = false }: SendOptions = {},
+		{ aheadMs = 0, hasSecretSignal = true, isBuffered = false, isHidden = false }: SendOptions = {},
 	): Promise<void> {
 		const zoe = isHidden
 			? new Body(this.#seed + this.#twin, 0.5 + 0.5 * this.#twin)
@@ -200,7 +203,8 @@ export class TwinRun {
 		for (let left = seconds; left > 0; left--) {
 			const t0 = this.now;
 			await this.#stepped.advance(1_000);
-			await this.#frame(this.sensorId, t0 + aheadMs, { ...zoe.second(this.#second, left === 4), ...secret });
+			this.#buffer.push([t0 + aheadMs, { ...zoe.second(this.#second, left === 4), ...secret }]);
+			if (!isBuffered) for (const frame of this.#buffer.splice(0)) await this.#frame(this.sensorId, ...frame);
 			await this.#frame(this.#bobsId, t0, bob.second(this.#second, false));
 			await this.#collectPushes();
 			this.#second++;

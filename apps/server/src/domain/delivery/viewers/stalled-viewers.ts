@@ -27,7 +27,7 @@ export interface StallHost {
  * 3. A viewer becomes `live` again when its socket has drained or it resumes acknowledging. Its streams then jump to
  *    their newest sample, marked as a gap, but all events are delivered.
  * 4. On each tick, one `seeding` viewer whose socket has room gets a slice of its seed, and the new samples of its other
- *    streams. It becomes `live` after the last slice, without a gap.
+ *    streams. It becomes `live` after the last slice, without a gap. Those that are owed no seed need no turn.
  */
 export class StalledViewers {
 	readonly #stalled: Set<Viewer>;
@@ -67,15 +67,17 @@ export class StalledViewers {
 
 	/** Probes, updates or recovers each stalled viewer. Called on every tick. @param at monotonic time in ms. */
 	tick(at: number): void {
-		let seeding: Viewer | undefined;
+		const seeding: Viewer[] = [];
 		for (const viewer of this.#stalled) {
-			if (viewer.service === "seeding") seeding ??= viewer.overloaded ? undefined : viewer;
+			if (viewer.service === "seeding") seeding.push(viewer);
 			else if (viewer.service === "silent") this.#probe(viewer, at);
 			else if (viewer.drained) this.recover(viewer, at);
 			else if (viewer.overloaded) viewer.service = "full";
 			else if (viewer.service === "behind") this.#snapshot(viewer, at, BEHIND_EVERY_MS);
 		}
-		if (seeding !== undefined) this.#continueSeed(seeding, at);
+		const ready = seeding.filter((viewer) => !viewer.overloaded);
+		const next = ready.find(owesSeed);
+		for (const viewer of ready) if (viewer === next || !owesSeed(viewer)) this.#continueSeed(viewer, at);
 	}
 
 	/** Resumes live delivery to a viewer. Missed samples are reported as a gap. */
@@ -136,6 +138,11 @@ export class StalledViewers {
 		sendSnapshot(viewer, this.#host.seedContext(viewer));
 		viewer.sent(at);
 	}
+}
+
+function owesSeed({ watches }: Viewer): boolean {
+	for (const watch of watches.values()) if (watch.owesSeed) return true;
+	return false;
 }
 
 const hasEvicted = ({ position, topic }: Watch): boolean => position < (topic.source?.ring.tail ?? 0);
