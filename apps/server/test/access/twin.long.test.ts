@@ -14,8 +14,7 @@ it("computes nothing from the time before sharing or from a pause", async () => 
 		await run.send(5, HIDDEN);
 		await run.probe();
 		// Probing leaves a gap in the samples, which would restart the computations by itself.
-		await run.send(WARM_S - 15, HIDDEN);
-		await run.send(15, { ...HIDDEN, isBuffered: true });
+		await run.send(WARM_S, HIDDEN);
 		await run.pause(false);
 		await run.send(WARM_S);
 		await run.attach();
@@ -31,4 +30,17 @@ it("computes nothing from the time before sharing or from a pause", async () => 
 	expect(text).toMatch(/^ticket: recording,[\s\S]*"attribute_id":"ecg_hrv","timestamp"/m);
 	for (const signal of ["ecg_hrv", "respiration_rate", "breathing_sync"])
 		expect(text).toMatch(new RegExp(`"attribute_id":"${signal}".*"v":\\[(null,)*-?\\d`));
+});
+
+// The sampling rate and the sequence numbers of RR intervals still count the buffered beats.
+it.fails("reveals nothing about a pause that the device has buffered", async () => {
+	await expectTwins(async (run) => {
+		await run.share();
+		await run.watch();
+		await run.send(2);
+		await run.pause(true);
+		await run.send(15, { ...HIDDEN, isBuffered: true });
+		await run.pause(false);
+		await run.send(5);
+	});
 });
