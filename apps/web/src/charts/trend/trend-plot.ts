@@ -33,6 +33,10 @@ interface TrendFrame {
 /** Minimum width of a gap that gets a label. */
 const GAP_TEXT_PX = 104;
 
+/** Width of a line, and of a dense one. Browsers rasterise a line of one pixel several times faster. */
+const LINE_PX = 1.3;
+const DENSE_LINE_PX = 1;
+
 /** Samples that are at least this far apart get a dot. */
 const DOT_SPACE_PX = 10;
 
@@ -72,6 +76,8 @@ export class TrendPlot {
 	show(frame: TrendFrame): void {
 		this.#frame = frame;
 		const { axes, backdrop, data } = frame;
+		const isDense = data.x.length > this.#plot.width / 2;
+		for (const series of this.#plot.series) series.width = isDense ? DENSE_LINE_PX : LINE_PX;
 		this.#plot.batch(() => {
 			this.#plot.setData([data.x, ...data.ys] as uPlot.AlignedData, false);
 			this.#plot.setScale("x", { min: backdrop.window.fromMs, max: backdrop.window.toMs });
@@ -100,7 +106,6 @@ function seriesOf({ axis, dash, isStepped, stroke }: TrendLine): uPlot.Series {
 		stroke,
 		scale: `y${axis}`,
 		auto: false,
-		width: 1.3,
 		dash: dash.map((length) => length * devicePixelRatio),
 		points: { size: 4, fill: stroke, show: hasDots, filter: isolatedPoints },
 	};

@@ -136,6 +136,8 @@ export class AttributeTrack {
 		if (!isRecording(this.#source.sensor)) pulse.tick;
 		const drawn = nearestSample(this.segments(), timeMs);
 		if (drawn === undefined || drawn.isExact) return drawn;
+		// The response for the window comes first, and may have the raw sample.
+		if (!this.#isSharp) return drawn;
 		const response = this.#nearby.at(timeMs);
 		if (response === undefined) return drawn;
 		const raw = nearestSample([this.#stored(response, timeMs)], timeMs);
@@ -196,7 +198,7 @@ export class AttributeTrack {
 		const { error, isSharp, newest, sharp, widest } = this.#history;
 		this.#isSharp = isSharp && !this.#needsPattern;
 		this.#error = error;
-		const pieces = [...new Set([sharp ?? newest, widest])].filter((piece) => piece !== undefined);
+		const pieces = [...new Set(sharp ? [sharp] : [newest, widest])].filter((piece) => piece !== undefined);
 		if (pieces[0] === this.#pieces[0] && pieces[1] === this.#pieces[1]) return;
 		this.#pieces = pieces;
 		this.#changes += 1;
