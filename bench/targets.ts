@@ -191,5 +191,6 @@ export const TARGETS: Readonly<Record<string, Targets>> = {
 	}),
 	"ui-frame": { "main thread": NO_SLOWER, "longest task": NO_SLOWER },
 	"ui-load": { "first reading": NO_SLOWER, interactive: NO_SLOWER, scripts: atMost(250) },
+	viewer: { "*: ratio to bare uPlot": atMost(2), "ten times as long: *": atMost(1.5) },
 	"wire-ecg": { "ratio to rows": atMost(0.02), binary: atMost(500) },
 };

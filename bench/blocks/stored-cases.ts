@@ -95,6 +95,7 @@ export async function queryCases(rig: Rig): Promise<void> {
 		"export of an account": "GET /api/me/export",
 		"My data": "GET /api/me/data",
 		"history of 20 000 points": `GET /api/sensors/ecg/attributes/${ecg}/history?${DAY}&max_points=${LIMITS.historyPoints}`,
+		"extent of a sensor": "GET /api/sensors/ecg/extent",
 		"statistics of 400 days by hour": `GET /api/sensors/ecg/attributes/${ecg}/statistics?from=${iso(START - 398 * 86_400_000).slice(0, 10)}&to=${iso(START + 86_400_000).slice(0, 10)}&every=hour&meter=lifetime&zone=Europe/Berlin`,
 		"summary of an ECG": `GET /api/sensors/ecg/attributes/${ecg}/summary?${DAY}`,
 		"spectrum of 600 000 samples": `GET /api/sensors/beats/attributes/rr/spectrum?${DAY}&segment=65536`,

@@ -20,8 +20,13 @@ export async function startWithScenario(
 	root: string,
 	yaml: string,
 	sensors: number,
+	env: Readonly<Record<string, string>> = {},
 ): Promise<SensoctoServer> {
-	const server = await SensoctoServer.start(root, { SIMULATOR_ENABLED: "true", HOST_SENSOR: "false" });
+	const server = await SensoctoServer.start(root, {
+		SIMULATOR_ENABLED: "true",
+		HOST_SENSOR: "false",
+		...env,
+	});
 	const base = `http://127.0.0.1:${server.port}/api`;
 	const call = async (path: string, method: string, body?: unknown): Promise<void> => {
 		const json = { body: JSON.stringify(body), headers: { "content-type": "application/json" } };
