@@ -5,6 +5,7 @@ import { ApiError } from "../../../api/api-error.ts";
 import { rest } from "../../../api/rest-client.ts";
 import type { TimeRange } from "../../../charts/trend/trend-axis.svelte.ts";
 import { session } from "../../../stores/session.svelte.ts";
+import { sampleEdits } from "../sample-edits.svelte.ts";
 import { type ViewerNote, viewerNotes } from "./viewer-notes.ts";
 
 export type { ViewerNote };
@@ -32,6 +33,8 @@ export class SensorNotes {
 		this.#sensorIds = sensorIds;
 		const key = $derived(JSON.stringify([sensorIds(), session.state === "open"]));
 		$effect(() => {
+			// A shift of the samples also moves their notes.
+			sampleEdits.count;
 			void key;
 			untrack(() => void this.refresh());
 			const timer = setInterval(() => {
