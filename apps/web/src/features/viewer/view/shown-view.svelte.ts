@@ -1,6 +1,5 @@
 import { isDescription, type SensorSummary } from "@sensocto/protocol";
 import { readSignals, type SignalId, signalKey } from "../../../charts/compare/compare-query.ts";
-import { addClockToHistory } from "../../../stores/clock/clock-url.svelte.ts";
 import { directory } from "../../../stores/directory.svelte.ts";
 import { router } from "../../../stores/navigation/router.svelte.ts";
 import { PastSensor } from "../../../stores/past-sensor.svelte.ts";
@@ -89,7 +88,7 @@ export class ShownView {
 
 	/** Changes the lanes in the URL. Back undoes that. */
 	change(apply: (lanes: readonly Lane[]) => readonly Lane[]): void {
-		addClockToHistory();
+		router.addEntry();
 		router.setQuery({ lanes: writeLanes(apply(this.#arranged), this.ownId), signals: null, axis: null });
 	}
 }
