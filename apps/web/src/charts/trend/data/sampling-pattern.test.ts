@@ -32,6 +32,8 @@ it("distinguishes omitted values from recurring outages, and keeps a rare long s
 	const minutes = [...series(200, (index) => (index % 20 === 0 ? 120 : 10)), 840];
 	expect(patternOf("temperature", minutes)).toEqual({ isStepped: true, breakMs: 240 * MINUTE });
 	expect(patternOf("temperature", minutes, (_, minute) => minute)).toBeUndefined();
+	const lamp = (index: number) => (index % 20 === 0 ? 0 : 80 + (index % 2));
+	expect(patternOf("light", minutes, lamp)?.isStepped).toBe(true);
 });
 
 it("finds no pattern in one outage, a change of rate or too few samples", () => {

@@ -47,6 +47,7 @@ export function observedPattern(
 ): SamplingPattern | undefined {
 	const steps = Array.from({ length: Math.max(0, samples.length - 1) }, (_, index) => ({
 		ms: samples.time(index + 1) - samples.time(index),
+		value: samples.value(index, 0),
 		change: Math.abs(samples.value(index + 1, 0) - samples.value(index, 0)),
 	}));
 	const intervals = steps.map(({ ms }) => ms);
@@ -75,7 +76,10 @@ export function observedPattern(
 		silences.map(({ change }) => change),
 		0.5,
 	);
-	if (changeInSilence > 1.5 * usualChange) return undefined;
+	// Outages start at any value, whereas a lamp or a plug always falls silent at the same one.
+	const starts = silences.map(({ value }) => value);
+	const rests = quantile(starts, 0.25) === quantile(starts, 0.75);
+	if (!rests && changeInSilence > 1.5 * usualChange) return undefined;
 	return { isStepped, breakMs: 2 * silences[RECURRING - 1]!.ms };
 }
 
