@@ -553,7 +553,7 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 	});
 
 	// The walker shares their practice with the guide. Their phone `tablet` is withdrawn, and `spare` is private.
-	describe.runIf("circle" in keys)("the circle", () => {
+	describeIf("circle" in keys)("the circle", () => {
 		const isCurrent = (name: string): boolean => Date.now() < keys.until?.[name] * 1_000;
 		const exported = (name: string, query: string) =>
 			recordedResponse(server, `/api/export?sensors=${query}&format=ndjson`, headersOf(name));
@@ -586,7 +586,7 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 				.toEqual(answers["an exact timestamp"][0]);
 		});
 
-		it.runIf(isCurrent("guests' devices"))("keeps the guests' devices", async () => {
+		itIf(isCurrent("guests' devices"))("keeps the guests' devices", async () => {
 			for (const [name, token] of Object.entries<string>(keys.guest_tokens)) {
 				const get = (route: string) => recordedResponse(server, route, { authorization: `Bearer ${token}` });
 				expect([await get("/api/me/devices"), await get("/api/sessions")], name).toMatchObject(
@@ -595,7 +595,7 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 			}
 		});
 
-		it.runIf(isCurrent("late uploads"))("applies a stored stop to a practice that has waited", async () => {
+		itIf(isCurrent("late uploads"))("applies a stored stop to a practice that has waited", async () => {
 			for (const { body, id } of Object.values<Answer["body"]>(keys.late_uploads))
 				await as("rambler").ok("PUT", `/api/practice/${id}`, body);
 			for (const [name, expected] of Object.entries(answers["late uploads"]))
