@@ -9,6 +9,7 @@ import {
 	risesBeside,
 	typicalOf,
 } from "./meter-readings.ts";
+import { findMissedUse, usualChanges } from "./standstill.ts";
 
 /** After an outage, a catch-up is larger than this many typical rises. All factors here are guesses. */
 const OUTAGE_FACTOR = 5;
@@ -16,7 +17,7 @@ const OUTAGE_FACTOR = 5;
 /** The same for a meter that kept sending one reading. It is higher, because a shower after a dry day looks alike. */
 const FROZEN_FACTOR = 20;
 
-/** The same for a meter that otherwise never stands still. */
+/** The same for a meter that otherwise never stands still, or not at that time of day. */
 const STEADY_FACTOR = 1.5;
 
 /**
@@ -48,7 +49,10 @@ export function findCatchUp(
 	const hadOutage = gapFrom !== undefined || (kind === "lifetime" && level === 0);
 	if (hadOutage && exceeds(OUTAGE_FACTOR)) return Math.min(gapFrom ?? stillSince, stillSince);
 	if (rises.length === COMPARED_RISES && exceeds(FROZEN_FACTOR)) return stillSince;
-	return exceeds(STEADY_FACTOR) && risesAllDay(readings, index, maxGapMs) ? stillSince : undefined;
+	if (exceeds(STEADY_FACTOR) && risesAllDay(readings, index, maxGapMs)) return stillSince;
+	if (findMissedUse(readings, index - 1, maxGapMs) === undefined) return undefined;
+	const usual = typicalOf(usualChanges(readings, times[index - 1]!, times[index]!)) ?? 0;
+	return values[index]! - level > STEADY_FACTOR * usual ? stillSince : undefined;
 }
 
 /** Whether a rise may be no use at all: it doubles a lifetime reading, as after a false zero, or it ends just before a reset. */
@@ -77,7 +81,9 @@ function risesAllDay({ times, values }: Readings, index: number, maxGapMs: numbe
 	for (let at = index + 1; at < times.length; at++) {
 		if (values[at] !== values[at - 1]) changedAt = times[at]!;
 		if (times[at]! - changedAt > maxGapMs) return false;
-		if (times[at]! - times[index]! >= DAY_MS) return true;
+		// A few rare readings can rise by chance.
+		const neededMs = at - index < COMPARED_RISES ? REACH_MS : DAY_MS;
+		if (times[at]! - times[index]! >= neededMs) return true;
 	}
 	return false;
 }

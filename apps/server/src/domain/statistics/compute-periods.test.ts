@@ -173,10 +173,14 @@ describe("for a meter with an interval from seconds to a day", () => {
 		return samples;
 	}
 
-	async function check({ meter, shape, totals }: Device, samples: Sample[]): Promise<boolean[]> {
+	async function check(
+		{ meter, shape, totals }: Device,
+		samples: Sample[],
+		isFrozen = false,
+	): Promise<boolean[]> {
 		const days = await compute(samples, [0, 4], { meter });
 		// A day can lose the use of one maximum gap and one step, or of a sleep that starts early.
-		const tolerance = shape === "steady" ? 1.76 : 0.5;
+		const tolerance = shape === "steady" || isFrozen ? 1.76 : 0.5;
 		for (const [day, { increase, uncertain }] of days.entries())
 			if (!uncertain) expect(Math.abs(increase! - totals[day]!), `day ${day}`).toBeLessThan(tolerance);
 		return days.map(({ uncertain }) => uncertain!);
@@ -191,22 +195,54 @@ describe("for a meter with an interval from seconds to a day", () => {
 			RUNS,
 		));
 
+	it.each([
+		["a daily counter that freezes until its reset", "resetting", 60, 72, [2]],
+		["a daily counter that reads zero all day", "resetting", 48, 72, [2]],
+		["a daily counter that catches up within the day", "resetting", 58, 63, []],
+		["a lifetime meter with a modest catch-up", "lifetime", 62, 81, [2, 3]],
+	] as const)("%s has the right marks", async (_, meter, fromHour, toHour, expected) => {
+		const device = {
+			meter,
+			shape: "solar",
+			sleeps: false,
+			stepS: 3_600,
+			totals: Array(DAYS).fill(12),
+		} as const;
+		const samples = logOf(device);
+		for (const sample of samples.slice(fromHour, toHour)) sample[1] = samples[fromHour]![1];
+		expect((await check(device, samples)).flatMap((isMarked, day) => (isMarked ? day : []))).toEqual(
+			expected,
+		);
+	});
+
+	it("a lifetime meter's day off is not marked", async () => {
+		const totals = [12, 12, 0, 12, 12, 12, 12];
+		const device = { meter: "lifetime", shape: "solar", sleeps: false, stepS: 3_600, totals } as const;
+		expect(await check(device, logOf(device))).not.toContain(true);
+	});
+
+	it("a rarely read daily counter is not marked if a reading comes shortly before its reset", async () => {
+		const samples = spaced(6 * HOUR_MS, Array(DAYS).fill([3, 6, 9, 12]).flat(), START + 5.9 * HOUR_MS);
+		expect(await compute(samples, [2, 2], { meter: "resetting" })).toMatchObject([
+			{ increase: 12, uncertain: false },
+		]);
+	});
+
 	it("a total is right or marked after a fault", () => {
-		const faults = fc.constantFrom("zero", "spike", "outage");
-		const minutes = fc.constantFrom(1, 25, 90, 300, 1_200);
+		const faults = fc.constantFrom("zero", "spike", "outage", "frozen");
+		const minutes = fc.constantFrom(1, 25, 90, 300, 1_200, 1_440);
 		return fc.assert(
 			fc.asyncProperty(devices, faults, fc.nat(95), minutes, async (device, fault, quarter, length) => {
 				const samples = logOf(device);
-				const [from] = samples.find(([time]) => time >= START + 2 * DAY_MS + quarter * 15 * MINUTE_MS)!;
+				const [from, frozen] = samples.find(
+					([time]) => time >= START + 2 * DAY_MS + quarter * 15 * MINUTE_MS,
+				)!;
 				const until = from + (fault === "spike" ? 1 : length * MINUTE_MS);
 				const faulty = samples.flatMap(([time, value]): Sample[] => {
 					if (time < from || time >= until) return [[time, value]];
-					return fault === "outage" ? [] : [[time, fault === "zero" ? 0 : value + 900]];
+					return fault === "outage" ? [] : [[time, { frozen, spike: value + 900, zero: 0 }[fault]]];
 				});
-				// A resetting meter that reads zero for a whole day looks like one that was not used.
-				const used = faulty.filter(([, value]) => value > 0).map(([time]) => Math.floor(time / DAY_MS));
-				fc.pre(fault !== "zero" || device.meter === "lifetime" || new Set(used).size === DAYS);
-				await check(device, faulty);
+				await check(device, faulty, fault === "frozen");
 			}),
 			RUNS,
 		);

@@ -24,6 +24,7 @@ export function isDoubtfulGap(
 	index: number,
 	kind: MeterKind,
 	period: TimeRange,
+	maxGapMs: number,
 ): boolean {
 	const { times, values } = readings;
 	const from = times[index - 1]!;
@@ -41,6 +42,9 @@ export function isDoubtfulGap(
 	// A whole day can lie between two readings, whatever they show.
 	if (to - from >= SHORTEST_DAY_MS) return true;
 	if (value < level) {
+		// A reading shortly before the boundary shows the total, however late the next one comes.
+		const boundary = from <= period.from ? period.from : period.to;
+		if (isUsual && isShortEnough && boundary <= to && boundary - from <= maxGapMs) return false;
 		const lastRise = Math.abs(level - (values[index - 2] ?? 0));
 		return !isUsual || Math.max(lastRise, value) > REST_SHARE * level;
 	}

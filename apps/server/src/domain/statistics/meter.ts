@@ -7,6 +7,7 @@ import { findCatchUp, findFalseRise, isDoubtfulJump } from "./catch-up.ts";
 import { GlitchFilter, type GlitchOptions } from "./glitch-filter.ts";
 import { isDoubtfulGap } from "./meter-gaps.ts";
 import { countWhile, isReset, READINGS_PER_SLICE, type Readings } from "./meter-readings.ts";
+import { findMissedUse } from "./standstill.ts";
 
 interface MeterOptions extends GlitchOptions {
 	/** Number of reliable significant digits in a reading. */
@@ -69,6 +70,7 @@ export class Meter {
 				this.#addStep(periods[end]!, index);
 			this.#checkRise(index);
 			this.#checkFall(index);
+			this.#checkStandstill(index);
 		}
 		return periods.map((period) => ({
 			increase: period.hasSteps ? period.increase + this.#increaseOfRun(period) : null,
@@ -96,7 +98,8 @@ export class Meter {
 			period.runStart = level;
 			period.runEnd = level;
 		}
-		if (to - from > maxGapMs && isDoubtfulGap(this.#readings, index, kind, period)) period.uncertain = true;
+		if (to - from > maxGapMs && isDoubtfulGap(this.#readings, index, kind, period, maxGapMs))
+			period.uncertain = true;
 		if (to > period.to) return;
 		if (value < level) {
 			const wasReset = isReset(kind, level, value);
@@ -124,6 +127,24 @@ export class Meter {
 		if (this.#options.kind !== "lifetime" || values[index]! >= values[index - 1]!) return;
 		const from = findFalseRise(this.#readings, index);
 		if (from !== undefined) this.#mark({ from, to: times[index]! });
+	}
+
+	/** A reset discards the use that a frozen meter has missed, so no catch-up reveals it. */
+	#checkStandstill(last: number): void {
+		const { kind, maxGapMs } = this.#options;
+		const { times, values } = this.#readings;
+		if (kind !== "resetting" || values[last + 1] === values[last]) return;
+		const missed = findMissedUse(this.#readings, last, maxGapMs);
+		if (missed === undefined) return;
+		const endsWithRise = values[last + 1]! > values[last]!;
+		const to = endsWithRise ? times[last + 1]! : missed.to;
+		for (const period of this.#overlapping({ from: missed.from, to })) {
+			const resumes = endsWithRise && to <= period.to;
+			// A reading that is left over from the previous period can hide a reset.
+			const isLeftOver =
+				values[last] !== 0 && values[countWhile(times, (time) => time < period.from) - 1] === values[last];
+			if (!resumes || isLeftOver) period.uncertain = true;
+		}
 	}
 
 	#mark(range: TimeRange): void {
