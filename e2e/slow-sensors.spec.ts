@@ -47,11 +47,12 @@ test("slow sensors and switches show their last value, its age and the last hour
 
 	await page.goto("/sensors/pump");
 	await page.getByTestId("window-86400000").click();
-	const periods = page.getByTestId("event-list").getByRole("listitem");
-	await expect(periods).toHaveCount(5);
+	// The restart may have divided the last "on" period.
+	const offPeriods = page.getByTestId("event-list").getByRole("listitem").filter({ hasText: "off" });
+	await expect(offPeriods).toHaveCount(2);
 	await platform.api("/api/sensors/pump/data", "POST", { state: "OFF" });
 	await expect(page.getByTestId("panel-value")).toHaveText("off");
-	await expect(periods).toHaveCount(6);
+	await expect(offPeriods).toHaveCount(3);
 });
 
 test("the MQTT example works as shown, and its connectors have distinct names", async ({

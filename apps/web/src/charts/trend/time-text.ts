@@ -54,7 +54,7 @@ export function lengthText(ms: number): string {
 	if (ms < 1_000) return `${roundedText(ms, 2)} ms`;
 	if (ms < 60_000) return `${numberText(ms / 1_000, 3)} s`;
 	if (ms < DAY_MS) return elapsedText(ms, 1);
-	return `${Math.floor(ms / DAY_MS)} d ${roundedText((ms % DAY_MS) / HOUR_MS, 2)} h`;
+	return `${Math.floor(ms / DAY_MS)} d ${roundedText(Math.floor((100 * (ms % DAY_MS)) / HOUR_MS) / 100, 2)} h`;
 }
 
 function withDay(time: string, timeMs: number, nowMs: number): string {

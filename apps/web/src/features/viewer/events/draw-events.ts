@@ -9,6 +9,9 @@ const BAR_PX = 3;
 const ROW_PX = 16;
 const MARGIN_PX = 4;
 
+/** The label of a mark may be this long even if it crosses the next mark. */
+const MIN_LABEL_PX = 70;
+
 /** A longer label is cut before it is measured. */
 const MAX_CHARACTERS = 120;
 
@@ -74,11 +77,15 @@ function drawDensity({ ctx, height, width, xOf }: PlotCanvas, points: readonly S
 }
 
 function drawLabels({ ctx, height, palette, width, xOf }: PlotCanvas, events: readonly SignalEvent[]): void {
-	const roomOf = (event: SignalEvent): number =>
-		isSpan(event) ? xOf(event.untilMs ?? 0) - xOf(event.atMs) - 2 * MARGIN_PX : width / 3;
-	const candidates = events.filter((event) => roomOf(event) > DENSE_PX).slice(0, width / DENSE_PX);
-	const labels = candidates.map((event) => {
-		const text = shortened(ctx, event.text, roomOf(event));
+	const roomOf = (event: SignalEvent, next: SignalEvent | undefined): number => {
+		if (isSpan(event)) return xOf(event.untilMs ?? 0) - xOf(event.atMs) - 2 * MARGIN_PX;
+		const freePx = next === undefined ? width : xOf(next.atMs) - xOf(event.atMs) - 2 * MARGIN_PX;
+		return Math.max(MIN_LABEL_PX, Math.min(width / 3, freePx));
+	};
+	const rooms = events.map((event, index) => ({ event, roomPx: roomOf(event, events[index + 1]) }));
+	const candidates = rooms.filter(({ roomPx }) => roomPx > DENSE_PX).slice(0, width / DENSE_PX);
+	const labels = candidates.map(({ event, roomPx }) => {
+		const text = shortened(ctx, event.text, roomPx);
 		const length = ctx.measureText(text).width;
 		const x = xOf(event.atMs);
 		const left = x + MARGIN_PX + length <= width ? x + MARGIN_PX : x - MARGIN_PX - length;

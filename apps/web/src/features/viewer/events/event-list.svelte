@@ -56,6 +56,9 @@ const previous = $derived(current >= 0 ? current - 1 : next - 1);
 const anchor = $derived(Math.max(0, Math.min(found.length - 1, previous + 1)));
 let first = $derived(Math.min(anchor - (anchor % PAGE_ROWS), found.length));
 
+const rows = $derived(found.slice(first, first + PAGE_ROWS));
+const hasCloseRows = $derived(rows.slice(1).some(({ atMs }, index) => atMs - rows[index]!.atMs < 1_000));
+
 // `scrollIntoView` would also scroll the page.
 $effect(() => {
 	const row = list?.children[anchor - first] ?? list?.children[0];
@@ -123,9 +126,7 @@ function goTo(entry: Entry | undefined): void {
 				bind:value={filter}
 			>
 			<ol class="relative max-h-52 overflow-y-auto" bind:this={list}>
-				{#each found.slice(first, first + PAGE_ROWS) as entry, row (entry.note
-					? `note:${entry.note.id}`
-					: row)}
+				{#each rows as entry, row (entry.note ? `note:${entry.note.id}` : row)}
 					<li class="hstack">
 						<button
 							type="button"
@@ -133,7 +134,7 @@ function goTo(entry: Entry | undefined): void {
 							aria-current={first + row === current}
 							onclick={() => goTo(entry)}
 						>
-							<small class="text-caption">{viewer.timeline.text(entry.atMs, 1_000)}</small>
+							<small class="text-caption">{viewer.timeline.text(entry.atMs, hasCloseRows ? 1 : 1_000)}</small>
 							<span class="line-clamp-3 wrap-anywhere">{entry.text}</span>
 							{#if sources.length > 1 && entry.key}
 								<small class="text-caption truncate">{viewer.view.signals.get(entry.key)?.name}</small>

@@ -20,13 +20,13 @@ const drawn = $derived.by(() => {
 		dash: [],
 		fresh: reader.facts?.state !== "unavailable",
 	};
-	// The trail ends at the cursor, so that the map and the plots show the same instant.
+	// The trail ends at the cursor's sample, so that the map and the plots show the same instant.
 	return mapTrack(
 		look,
 		untrack(() => reader.segments()),
 		signal.type,
 		axis.span().fromMs,
-		reader.timeMs - reader.shiftMs,
+		(reader.reading?.timeMs ?? reader.timeMs) - reader.shiftMs,
 	);
 });
 const place = $derived(drawn.last ? coordinatesText(drawn.last, 5) : "no position in this window");

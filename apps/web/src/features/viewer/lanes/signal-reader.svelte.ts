@@ -20,6 +20,8 @@ import type { ViewerSignal } from "../view/viewer-signals.ts";
 
 /** The components of a sample, and whether they are those of the nearest raw sample. */
 interface Reading {
+	/** The time of the sample at the cursor. The latest live sample has none. */
+	readonly timeMs?: number;
 	readonly values: readonly number[];
 	readonly isExact: boolean;
 }
