@@ -44,3 +44,7 @@ it("scales to a sample outside the window only if a line leads to it", () => {
 	expect(extentInView(x, [[-99, -1, undefined, undefined, 3, 99]], window)).toEqual([-1, 3]);
 	expect(extentInView(x, [[1, 1, null, null, 1, 1]], window)).toBeUndefined();
 });
+
+it("does not take round extremes for round samples", () => {
+	expect(decimalsInView([[-1, 1]], [-1, 1], 2, true)).toBe(3);
+});

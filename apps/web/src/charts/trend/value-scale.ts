@@ -43,8 +43,17 @@ export function extentInView(
 	return low <= high ? [low, high] : undefined;
 }
 
-/** Returns the decimals with which any two values that look different on an axis of `span` also read differently. */
-export function decimalsInView(rows: readonly Row[], [low, high]: ValueRange, span: number): number {
+/**
+ * Returns the decimals with which any two values that look different on an axis of `span` also read differently.
+ *
+ * @param isDecimated whether the rows have only extremes, which can be rounder than the samples between them
+ */
+export function decimalsInView(
+	rows: readonly Row[],
+	[low, high]: ValueRange,
+	span: number,
+	isDecimated = false,
+): number {
 	const size = Math.max(Math.abs(low), Math.abs(high));
 	if (size === 0) return 0;
 	const resolved = Math.max(0, Math.ceil(-Math.log10((span || size) * RESOLUTION)));
@@ -62,7 +71,7 @@ export function decimalsInView(rows: readonly Row[], [low, high]: ValueRange, sp
 			}
 		}
 	}
-	return decimals;
+	return isDecimated && span > 0 ? Math.max(decimals, resolved) : decimals;
 }
 
 /** Whether a value is a multiple of 1 / `scale`, but for the error of a 32-bit float or of a unit's conversion. */

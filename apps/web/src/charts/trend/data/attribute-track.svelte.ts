@@ -100,6 +100,11 @@ export class AttributeTrack {
 		return this.#pattern?.isStepped === true;
 	}
 
+	/** Whether the window is drawn from extremes instead of all samples. */
+	get isDecimated(): boolean {
+		return this.#pieces[0]?.response?.decimated === true;
+	}
+
 	/** Whether peaks may be missing from the window. */
 	get isPartial(): boolean {
 		const response = this.#pieces[0]?.response;

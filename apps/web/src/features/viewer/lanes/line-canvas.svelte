@@ -73,7 +73,8 @@ function scale(data: PanelData, axis: number): ValueRange | undefined {
 	const limited = (range: ValueRange): ValueRange => (axis === 0 ? withLimits(range, low, high) : range);
 	const [min, max] = extent;
 	const [from, to] = limited(extent);
-	const decimals = decimalsInView(rows, extent, to - from);
+	const isDecimated = readers.some((reader) => reader?.samples?.isDecimated);
+	const decimals = decimalsInView(rows, extent, to - from, isDecimated);
 	for (const line of lines) viewer.decimals.set(groupKey(line), readingDecimals(line, decimals));
 	const finest = Math.max(...lines.map((line) => usualDecimals(line) ?? decimals));
 	const minSpan = Math.max(4 * 10 ** -finest, Math.abs(max) * 1e-12);
