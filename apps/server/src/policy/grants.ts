@@ -104,12 +104,21 @@ function usableSharing({ owner, rooms, visibility }: SensorResource): (readonly 
 	return [...rooms].filter(([, each]) => each.owner === owner && each.leftAt === null && !each.isHidden);
 }
 
+/** Returns the open grants that let a person see a sensor live. */
+export function liveGrantsFor(person: Person, sensor: SensorResource): Grant[] {
+	return usableSharing(sensor)
+		.filter((each) => showsLive(person, each))
+		.map(([, sharing]) => openGrant(sharing)!);
+}
+
 /** Whether an open grant lets a person see a sensor live. */
 export function isSharedLive(person: Person, sensor: SensorResource): boolean {
-	return usableSharing(sensor).some(
-		([room, sharing]) =>
-			openGrant(sharing) !== undefined &&
-			isInAudience(person, effectiveTerms(room, sharing.terms).live, room),
+	return usableSharing(sensor).some((each) => showsLive(person, each));
+}
+
+function showsLive(person: Person, [room, sharing]: readonly [RoomResource, Sharing]): boolean {
+	return (
+		openGrant(sharing) !== undefined && isInAudience(person, effectiveTerms(room, sharing.terms).live, room)
 	);
 }
 

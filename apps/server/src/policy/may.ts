@@ -6,6 +6,7 @@ import {
 	isSharedLive,
 	isStoppedDuring,
 	isWithheld,
+	liveGrantsFor,
 	mergeRanges,
 	type ReadableRange,
 	subtractRanges,
@@ -104,6 +105,19 @@ export function readsBetween(who: Identity, sensor: SensorResource, from: number
 export function historyStart(who: Identity, sensor: SensorResource, clockOffsetMs?: number): number {
 	const last = readableRanges(who, sensor, clockOffsetMs).at(-1);
 	return last?.to === Number.POSITIVE_INFINITY ? last.from : NO_HISTORY;
+}
+
+/**
+ * Returns the device time in ms from which a sensor has been shared with a caller without a gap, live or as history. It
+ * limits the samples that a device has buffered.
+ *
+ * @param clockOffsetMs Server time minus device time.
+ */
+export function liveStart(who: Identity, sensor: SensorResource, clockOffsetMs: number): number {
+	const reader = readerOf(who);
+	const grants = reader !== null && may(who, "see", sensor) ? liveGrantsFor(reader, sensor) : [];
+	const starts = grants.map((grant) => coveredBy(grant, clockOffsetMs).at(-1)?.from ?? NO_HISTORY);
+	return Math.min(historyStart(who, sensor, clockOffsetMs), ...starts);
 }
 
 /** Whether a caller who sees a sensor live gets a signal's newest sample, which has this device time in ms. */

@@ -2,7 +2,7 @@ import type { RoomPrivacy } from "@sensocto/protocol/schemas";
 import { describe, expect, it } from "vitest";
 import type { Grant, Sharing } from "./grants.ts";
 import { ANONYMOUS, OPEN } from "./identity.ts";
-import { ALL_HISTORY, historyStart, may, NO_HISTORY, readableRanges, seesLatest } from "./may.ts";
+import { ALL_HISTORY, historyStart, liveStart, may, NO_HISTORY, readableRanges, seesLatest } from "./may.ts";
 import type { SensorResource } from "./resources.ts";
 import type { RoomResource } from "./rooms.ts";
 import { effectiveTerms, NO_CONSENT, needsConsent, type Terms, termsOf } from "./sharing.ts";
@@ -155,6 +155,24 @@ describe("grants", () => {
 	] as const)("give no access if %s", (_, hidden) => {
 		expect([may(member, "see", hidden), may(member, "see past", hidden)]).toEqual([false, false]);
 		expect(readableRanges(member, hidden)).toEqual([]);
+	});
+
+	it("give a buffered pause only to the live audience of a room that was not paused", () => {
+		const liveOnly = (grants, live = "members") => shared("bob", { live, history: "none" } as Terms, grants);
+		const resumed = liveOnly([closed, { from: 300, deviceFrom: 1_300 }]);
+		const other = { ...room(false, { teacher: "owner", member: "member" }), id: "other" };
+		const unpaused = liveOnly([{ from: 50, deviceFrom: 1_050, audience: "none" }], "hosts");
+		const both = sensor({
+			owner: "bob",
+			visibility: "room",
+			rooms: [
+				[CIRCLE, resumed],
+				[other, unpaused],
+			],
+		});
+		const starts = ["bob", "teacher", "member", "stranger"].map((id) => liveStart(user(id), both, -1_000));
+		expect(starts).toEqual([ALL_HISTORY, 1_050, 1_300, NO_HISTORY]);
+		expect(historyStart(user("teacher"), both)).toBe(NO_HISTORY);
 	});
 
 	it("withhold a latest value from a pause, but not one from before the first grant or from the owner", () => {

@@ -35,6 +35,8 @@ export class VisibleSensors {
 	readonly historyStart: (sensorId: string, clockOffsetMs?: number) => number;
 	/** Whether the viewer gets a signal's newest sample, which has this device time; see `seesLatest`. */
 	readonly seesLatest: (sensorId: string, deviceMs: number) => boolean;
+	/** Returns the device time from which the viewer gets a device's buffer; see `liveStart`. */
+	readonly liveStart: (sensorId: string, clockOffsetMs: number) => number;
 	readonly signals: SignalAccess;
 
 	/** @param visible The only sensors that the viewer may see, or the only ones that are hidden. */
@@ -44,7 +46,9 @@ export class VisibleSensors {
 		historyStart: VisibleSensors["historyStart"],
 		seesLatest: VisibleSensors["seesLatest"] = () => false,
 		signals = ALL_SIGNALS,
+		liveStart: VisibleSensors["liveStart"] = historyStart,
 	) {
+		this.liveStart = liveStart;
 		this.signals = signals;
 		this.historyStart = historyStart;
 		this.seesLatest = seesLatest;

@@ -32,8 +32,7 @@ it("computes nothing from the time before sharing or from a pause", async () => 
 		expect(text).toMatch(new RegExp(`"attribute_id":"${signal}".*"v":\\[(null,)*-?\\d`));
 });
 
-// The sampling rate and the sequence numbers of RR intervals still count the buffered beats.
-it.fails("reveals nothing about a pause that the device has buffered", async () => {
+it("reveals nothing about a pause that the device has buffered", async () => {
 	await expectTwins(async (run) => {
 		await run.share();
 		await run.watch();
@@ -41,6 +40,6 @@ it.fails("reveals nothing about a pause that the device has buffered", async () 
 		await run.pause(true);
 		await run.send(15, { ...HIDDEN, isBuffered: true });
 		await run.pause(false);
-		await run.send(5);
+		await run.send(20);
 	});
 });

@@ -13,7 +13,7 @@ import { PeerFeed } from "./peer-feed.ts";
 import { PeerMirror } from "./peer-mirror.ts";
 import { RemoteSensors } from "./remote-sensors.ts";
 import { SensorMoves } from "./sensor-moves.ts";
-import { Subscriptions } from "./subscriptions.ts";
+import { Subscriptions, type SubscriptionsContext } from "./subscriptions.ts";
 
 const SWEEP_MS = 1_000;
 /**
@@ -32,6 +32,7 @@ export interface MirrorsContext {
 	/** How long the sensors of a dead node stay `disconnected`, in ms. */
 	readonly graceMs: number;
 	readonly ledger: ByteLedger;
+	readonly resumeOf: SubscriptionsContext["resumeOf"];
 	readonly membership: Pick<Membership, "onGone" | "others">;
 	readonly ownership: Pick<Ownership, "accessOf" | "adopt">;
 	readonly peers: Peers;

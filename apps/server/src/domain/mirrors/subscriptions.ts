@@ -31,6 +31,8 @@ interface Entry {
 /** Dependencies of {@link Subscriptions}. */
 export interface SubscriptionsContext extends Omit<ViewingContext, "router"> {
 	readonly ledger: ByteLedger;
+	/** Returns the device time in ms at which a sensor's sharing last resumed; see `Sources`. */
+	readonly resumeOf: (record: SensorRecord) => number;
 	readonly peers: Peers;
 }
 
@@ -145,7 +147,8 @@ export class Subscriptions {
 		for (const attributeId of watched) attributes.add(attributeId);
 		if (watched.length > 0) entry.neededUntil = clock.monotonic() + LINGER_MS;
 		if (clock.monotonic() >= entry.neededUntil) attributes.clear();
-		if (attributes.size > 0) record.store ??= new AttributeStore(ledger);
+		if (attributes.size > 0)
+			record.store ??= new AttributeStore(ledger, () => this.#context.resumeOf(record));
 		else dropMirror(record);
 		const level = attention.localLevel(id);
 		const before = entry.sent?.node === node ? entry.sent : { level: "none", attributes: 0 };

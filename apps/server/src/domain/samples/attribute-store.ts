@@ -13,13 +13,18 @@ export class AttributeStore {
 	readonly pauses = new DevicePauses();
 	readonly #attributes = new Map<string, Attribute>();
 	readonly #ledger: ByteLedger;
+	readonly #resumedAt: (() => number) | undefined;
 	#battery: Attribute | null = null;
 	#version = 0;
 	#waveforms = 0;
 
-	/** @param ledger tracks the memory used by the samples. */
-	constructor(ledger: ByteLedger = NO_LEDGER) {
+	/**
+	 * @param ledger tracks the memory used by the samples.
+	 * @param resumedAt see {@link Attribute}.
+	 */
+	constructor(ledger: ByteLedger = NO_LEDGER, resumedAt?: () => number) {
 		this.#ledger = ledger;
+		this.#resumedAt = resumedAt;
 	}
 
 	/** Number of attributes. */
@@ -55,7 +60,7 @@ export class AttributeStore {
 			return known;
 		}
 		if (known !== undefined) this.#release(known);
-		const attribute = new Attribute(attributeId, type, meta, this.#ledger, this.pauses);
+		const attribute = new Attribute(attributeId, type, meta, this.#ledger, this.pauses, this.#resumedAt);
 		this.#attributes.set(attributeId, attribute);
 		if (type.waveform === true) this.#waveforms++;
 		if (type.type === "battery") this.#battery = attribute;

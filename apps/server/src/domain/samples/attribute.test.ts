@@ -35,6 +35,22 @@ const marked = ({ leftOut, ring }: Attribute) =>
 		.filter((position) => leftOut?.has(position))
 		.map((position) => ring.timeAt(position) - START);
 
+it.each(["before", "after"])(
+	"does not count the beats of a pause that arrive %s the first later one",
+	(order) => {
+		const shown = (buffered: number) => {
+			const beats = new Attribute("rr", attribute("rr").type, META, NO_LEDGER, null, () => START);
+			if (order === "after") feed(beats, START, 1, 800);
+			feed(beats, START - 1_900, buffered, 1_800 / Math.max(1, buffered));
+			if (order === "before") feed(beats, START, 1, 800);
+			feed(beats, START + 800, 2, 800);
+			expect(beats.ring.length).toBe(buffered + 3);
+			return [beats.firstSeq + beats.ring.head, beats.intervalMs, beats.measuredRateHz];
+		};
+		expect([shown(2), shown(5)]).toEqual([shown(0), shown(0)]);
+	},
+);
+
 describe("an attribute's memory", () => {
 	it("stores a day of a 1 Hz scalar at about 8 bytes per sample", () => {
 		const ledger = new ByteLedger();

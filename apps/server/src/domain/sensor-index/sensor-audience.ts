@@ -2,7 +2,7 @@ import { ListenerSet } from "@sensocto/protocol";
 import { listsSignal } from "../../policy/computed-values.ts";
 import { type Sharing, someResumed } from "../../policy/grants.ts";
 import { actorOf, type Identity, personOf, readerOf } from "../../policy/identity.ts";
-import { historyStart, may, seesEverything, seesLatest } from "../../policy/may.ts";
+import { historyStart, liveStart, may, seesEverything, seesLatest } from "../../policy/may.ts";
 import type { SensorResource } from "../../policy/resources.ts";
 import { type SignalAccess, VisibleSensors } from "../../policy/visible-sensors.ts";
 
@@ -51,6 +51,7 @@ export class SensorAudience {
 			(id, clockOffsetMs) => historyStart(who, sensors.resource(id), clockOffsetMs),
 			(id, deviceMs) => seesLatest(who, sensors.resource(id), deviceMs),
 			this.#signalAccess(who),
+			(id, clockOffsetMs) => liveStart(who, sensors.resource(id), clockOffsetMs),
 		);
 		this.#visibleSets.set(visibleSensors, who);
 		return visibleSensors;

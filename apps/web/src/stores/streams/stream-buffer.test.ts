@@ -88,6 +88,13 @@ describe("StreamBuffer", () => {
 		expect(stream.gaps).toEqual([{ from: 1009, to: 5000, reason: "server restarted" }]);
 	});
 
+	it("keeps all beats that are renumbered after a buffered pause", () => {
+		const stream = buffer("rr");
+		stream.append(frame(98, 2, 1000), false);
+		stream.append(frame(99, 3, 1800), false);
+		expect([stream.length, stream.gaps]).toEqual([5, []]);
+	});
+
 	it("joins seed and live frames without gap or overlap, however they are split", () => {
 		fc.assert(
 			fc.property(

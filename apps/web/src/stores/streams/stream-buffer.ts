@@ -41,6 +41,9 @@ const JOIN_MS = 500;
 /** The server reorders samples that are at most this late, in ms. An earlier time means that the clock was set back. */
 const LATE_MS = 2_000;
 
+/** The longest time between two consecutive beats, in ms. */
+const MAX_BEAT_MS = 2_000;
+
 /** Maximum number of structured values per buffer. Only the newest few are ever shown. */
 const STRUCTURED_LIMIT = 64;
 
@@ -200,13 +203,16 @@ export class StreamBuffer {
 		return known;
 	}
 
-	/** Detects a server restart, after which newer samples reuse earlier sequence numbers. */
+	/** Detects a server restart or a change of sharing, after which newer samples reuse earlier sequence numbers. */
 	#isOtherNumbering(frame: SampleColumns): boolean {
+		if (frame.seq < this.#nextSeq && frame.t0 + frame.dt[0]! > this.lastTime) return true;
 		return frame.seq + frame.dt.length <= this.#nextSeq && frame.t0 + frame.dt.at(-1)! > this.lastTime;
 	}
 
 	#renumber(frame: SampleColumns): void {
-		this.#addGap(frame.t0 + frame.dt[0]!, "server restarted");
+		const first = frame.t0 + frame.dt[0]!;
+		// A change of sharing renumbers beats without losing any.
+		if (this.type.waveform || first - this.lastTime > MAX_BEAT_MS) this.#addGap(first, "server restarted");
 		this.#number(frame.seq);
 	}
 
