@@ -226,3 +226,28 @@ test("the owner decides whether lines with one timestamp replace each other", as
 	await page.getByRole("button", { name: "Save" }).click();
 	await expect.poll(recipe).toMatchObject({ rules: "1.3", time: { exact: true } });
 });
+
+test("a sensor's page offers the unit that its device states, and then asks for the alarm's limits", async ({
+	page,
+	platform,
+}) => {
+	const sensor_id = "hall/climate/hall";
+	const path = `/sensors/${encodeURIComponent(sensor_id)}`;
+	await platform.api(`/api${path}/data`, "POST", { temperature: 68 });
+	const { threshold } = await platform.api<{ threshold: { id: string } }>("/api/me/thresholds", "POST", {
+		sensor_id,
+		attribute_id: "temperature",
+		above: 75,
+	});
+	const body = 'hall,domain=climate,entity_id=hall temperature=70,temperature_unit_str="°F"';
+	await fetch(`${platform.url}/write`, { method: "POST", body });
+	await page.goto(path);
+	await page.getByRole("button", { name: "Set the unit of temperature to °F" }).click();
+	const offer = page.getByTestId("conversion");
+	await expect(offer).toContainText("The stored numbers need no conversion.");
+	await offer.getByRole("button", { name: "Keep the limits" }).click();
+	await expect(offer).not.toContainText("This alarm is not checked");
+	await page.getByRole("button", { name: "Done" }).click();
+	await expect(page.getByTestId("recipe-warnings")).toHaveCount(0);
+	await platform.api(`/api/me/thresholds/${threshold.id}`, "DELETE");
+});

@@ -68,6 +68,44 @@ it("stores a recipe at the first message, and lets the owner preview and correct
 	expect(await ann.ok("GET", "/api/export?sensors=fridge&format=csv")).toContain("temp [°F]");
 });
 
+it("keeps checking an alarm on a wrongly assumed unit, and asks for its limits once the owner corrects the unit", async () => {
+	const path = `/api/sensors/${encodeURIComponent("hall/climate/hall")}`;
+	const write = (value: number) =>
+		ann.ok(
+			"POST",
+			"/write",
+			`hall,domain=climate,entity_id=hall temperature=${value},temperature_unit_str="°F"`,
+		);
+	// This stores the signal as version 1.5 did.
+	await ann.ok("POST", `${path}/data`, { temperature: 68 });
+	const { sensor_id } = (await ann.ok("GET", path)).sensor;
+	const { threshold } = await ann.ok("POST", "/api/me/thresholds", {
+		sensor_id,
+		attribute_id: "temperature",
+		above: 75,
+	});
+	onTestFinished(() => ann.ok("DELETE", `/api/me/thresholds/${threshold.id}`));
+	const current = async () => (await ann.ok("GET", "/api/me/thresholds")).thresholds[0];
+
+	await write(80);
+	await expect.poll(current, WAIT).toMatchObject({ alarm: { value: 80 } });
+	const { misfits, recipe } = await ann.ok("GET", `${path}/recipe`);
+	expect(misfits).toMatchObject([{ field: "temperature", unit: "°F" }]);
+
+	recipe.columns.temperature = { unit: "°F" };
+	const { conversions } = await ann.ok("PUT", `${path}/recipe`, { recipe });
+	expect(conversions).toMatchObject([{ factor: 1, offset: 0, unit: "°F" }]);
+	await expect.poll(current, WAIT).toMatchObject({ status: { reason: "other_unit" } });
+	await ann.ok("PATCH", `/api/me/thresholds/${threshold.id}`, { above: 75 });
+	await write(70);
+	await expect.poll(current, WAIT).toMatchObject({ status: { state: "ok" } });
+	expect((await ann.ok("GET", `${path}/recipe`)).misfits).toEqual([]);
+	await expect
+		.poll(() => ann.ok("GET", `${path}/attributes/temperature/history`), WAIT)
+		.toMatchObject({ v: [68, 80, 70] });
+	expect(await lastValues(path)).toContain("temperature=70°F");
+});
+
 it("shows messages and misfits only to the owner, without secrets", async () => {
 	await ann.ok("POST", "/api/sensors/probe/data", { temp: 20, a: 1, api_key: "hunter2" });
 	await ann.send("POST", "/api/sensors/probe/data", { temp: "warm", a: 2 });

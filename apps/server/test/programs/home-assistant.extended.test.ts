@@ -137,7 +137,7 @@ describeWith(PYTHON, "Home Assistant", () => {
 	it("streams the states of two entities with one name into separate signals", async () => {
 		await home.call("states/sensor.boiler", { state: 48.5 });
 		await home.call("states/number.boiler", { state: 60 });
-		await stores("statestream/sensor/boiler", "boiler", { v: [48.5] });
+		await stores("statestream", "boiler", { v: [48.5] });
 		await stores("statestream/number/boiler", "boiler", { v: [60] });
 	});
 
@@ -148,13 +148,25 @@ describeWith(PYTHON, "Home Assistant", () => {
 		await shows("binary_sensor.cellar_leak", undefined);
 	});
 
-	it("logs no warning about the server", () => {
-		const warnings = home.log.match(
+	function warnings(): string[] {
+		const lines = home.log.match(
 			/(?:WARNING|ERROR) .*\[\S*(?:mqtt|sensor|influxdb|template|entity|core)\S*\].*/g,
 		);
-		// The test itself has stopped the broker and the server.
-		expect(
-			(warnings ?? []).filter((line) => !/MQTT server|Cannot connect to InfluxDB|Resumed, lost/.test(line)),
-		).toEqual([]);
+		// The test itself has stopped the broker and the server. A server error is also logged as "Cannot connect".
+		const outage = /MQTT server|Cannot connect to InfluxDB.*Connection refused|Resumed, lost/;
+		return (lines ?? []).filter((line) => !outage.test(line));
+	}
+
+	it("logs no warning about the server", () => {
+		expect(warnings()).toEqual([]);
+	});
+
+	it("does log a warning about an invalid announcement and a rejected write", async () => {
+		const payload = JSON.stringify({ state_topic: "odd", device_class: "nonsense" });
+		await home.call("services/mqtt/publish", { topic: "homeassistant/sensor/odd/config", payload });
+		await expect.poll(warnings, WITHIN).toContainEqual(expect.stringContaining("nonsense"));
+		const attributes = Object.fromEntries(Array.from({ length: 300 }, (_, n) => [`field_${n}`, n]));
+		await home.call("states/sensor.wide", { state: 1, attributes });
+		await expect.poll(warnings, WITHIN).toContainEqual(expect.stringContaining("Could not write"));
 	});
 });

@@ -1,4 +1,12 @@
-import { isMissing, LIMITS, OTHER_NUMBER, phrase, readText, STRUCTURED } from "@sensocto/protocol";
+import {
+	convertUnit,
+	isMissing,
+	LIMITS,
+	OTHER_NUMBER,
+	phrase,
+	readText,
+	STRUCTURED,
+} from "@sensocto/protocol";
 import { columnOf } from "../recipe/apply-column.ts";
 import { unitInName } from "../recipe/name-units.ts";
 import { typeNamed } from "../recipe/names.ts";
@@ -71,6 +79,7 @@ export class EntityLines {
 			sensor.misfit(
 				name,
 				phrase`"${name}" is labelled °C, but may be in °F. Set its unit, which also applies to the stored samples.`,
+				"°F",
 			);
 		return { name, type: OTHER_NUMBER.type };
 	}
@@ -89,12 +98,9 @@ export class EntityLines {
 		const stored = known.unit === null || isAssumed ? unit : known.unit;
 		this.#units.set(signal, stored);
 		if (known.unit === null) sensor.register({ name, unit });
-		else if (known.unit !== stored) {
-			sensor.relabel({ name, unit, type: known.type.type });
-			sensor.misfit(
-				name,
-				phrase`"${name}" was labelled ${known.unit}, and is now labelled ${unit}, as the device states. Rescale any stored samples that were measured in the old unit.`,
-			);
+		else if (known.unit !== stored && convertUnit(1, stored, known.unit) !== 1) {
+			// Only the owner changes the label, because that suspends the signal's alarms.
+			sensor.misfit(name, phrase`"${name}" is labelled ${known.unit}, but the device states ${unit}.`, unit);
 		}
 		return signal;
 	}

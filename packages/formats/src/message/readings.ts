@@ -48,6 +48,8 @@ export interface SensorSetup {
 	readonly recipe: Recipe;
 	/** Whether this is the sensor's first message. */
 	readonly isNew?: boolean;
+	/** Number of signals that count towards the sensor's limit. */
+	readonly signalCount?: number | undefined;
 	/** The units that the owner has set, by attribute id. */
 	readonly given?: ReadonlyMap<string, { readonly unit?: string | null }> | undefined;
 }
@@ -116,6 +118,8 @@ export interface Misfit {
 	readonly problem: PhraseData | SensoctoError;
 	/** Set if the field was not stored. Skipping it in the recipe ends the report. */
 	readonly isDropped?: true;
+	/** The unit that the field probably has. Setting it in the recipe ends the report. */
+	readonly unit?: string;
 }
 
 /** A field that was not stored. */
@@ -233,9 +237,9 @@ export class SensorReadings {
 	}
 
 	/** Reports a part of the message that does not fit the recipe, to the sender and to the owner. */
-	misfit(field: string | null, problem: Phrase): void {
+	misfit(field: string | null, problem: Phrase, unit?: string): void {
 		if (this.misfits.length >= MAX_NOTES || this.misfits.some((each) => each.field === field)) return;
-		this.misfits.push({ field, problem: { ...problem } });
+		this.misfits.push({ field, problem: { ...problem }, ...(unit && { unit }) });
 		this.#message.note(phraseText(problem));
 	}
 
@@ -360,13 +364,6 @@ export class SensorReadings {
 			event: "update_attributes",
 			payload: { action: "register", attribute_id: name, metadata },
 		});
-	}
-
-	/** Replaces a signal's unit, also for its stored samples. A registration alone would convert new values to the old unit. */
-	relabel(signal: Signal): void {
-		const payload = { action: "unregister", attribute_id: signal.name };
-		this.#events.push({ event: "update_attributes", payload });
-		this.register(signal);
 	}
 
 	/** Returns the type with which this message has declared a signal. */

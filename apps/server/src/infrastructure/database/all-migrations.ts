@@ -113,6 +113,7 @@ import { acceptedOffersMigration } from "./migrations/0551-accepted-offers.ts";
 import { upgradeGateOf16Migration } from "./migrations/0560-upgrade-gate.ts";
 import { groupedWebhooksMigration } from "./migrations/0580-grouped-webhooks.ts";
 import { courseHistoryMigration } from "./migrations/0581-course-history.ts";
+import { signalSourcesMigration } from "./migrations/0590-signal-sources.ts";
 
 /** Migrations by name. */
 export type Migrations = Readonly<
@@ -241,4 +242,5 @@ export const MIGRATIONS: Migrations = {
 	"0560-upgrade-gate": { ...upgradeGateOf16Migration, isCompatible: true },
 	"0580-grouped-webhooks": { ...groupedWebhooksMigration, isCompatible: true },
 	"0581-course-history": { ...courseHistoryMigration, isCompatible: true },
+	"0590-signal-sources": { ...signalSourcesMigration, isCompatible: true },
 };

@@ -13,7 +13,7 @@ import { applyErasureRules, ERASURE_RULES } from "./erasure-rules.ts";
 const DELETED_WITH_ROW: Record<string, string> = {
 	accounts: "account_id provider_id access_token refresh_token id_token scope password",
 	beat_corrections: "attribute_id",
-	announcements: "id entities",
+	announcements: "id entities source",
 	attached_recordings: "room_id source recording_id name author_id author_name",
 	awaited_conversions: "attribute_id",
 	blob_refs: "name",

@@ -1,5 +1,5 @@
 import type { Readings } from "@sensocto/formats/messages";
-import { LIMITS } from "@sensocto/protocol";
+import { LIMITS, readAttributeName } from "@sensocto/protocol";
 import { ESPHOME_STATE } from "./device-topics.ts";
 import type { Announced } from "./publication.ts";
 
@@ -22,8 +22,8 @@ export interface SeparateEntity {
 }
 
 /**
- * Returns the entity of a topic if it needs a sensor of its own: it is new in a house, its device is full, or an entity of
- * another domain has its name. Every other entity remains a signal of its device.
+ * Returns the entity of a topic if it needs a sensor of its own: its domain is not one of ESPHome's, its device is full, or
+ * another entity feeds the signal with its name. Every other entity remains a signal of its device.
  */
 export function separateEntity(
 	topic: string,
@@ -38,10 +38,10 @@ export function separateEntity(
 		return !isAnnounced && (HOUSE.test(base) || OTHER_DOMAIN.test(domain)) ? entity : undefined;
 	if (message.known(`${base}/${entity.path}`, name) !== undefined) return entity;
 	if (message.known(base, name) === undefined) {
-		const columns = Object.keys(message.setupOf(base).recipe.columns ?? {});
-		const isFull = columns.length >= LIMITS.attributesPerSensor;
-		// A column without a signal is one that the owner skips.
-		if (!columns.includes(name) && (isFull || (HOUSE.test(base) && !isAnnounced))) return entity;
+		const { recipe, signalCount = 0 } = message.setupOf(base);
+		const columns = Object.keys(recipe.columns ?? {});
+		const isFull = Math.max(columns.length, signalCount) >= LIMITS.attributesPerSensor;
+		if (isFull && !recipe.columns?.[name]?.skip) return entity;
 	}
-	return announced.claim(`${base}/${name}`, domain) ? undefined : entity;
+	return announced.claim(base, readAttributeName(name)?.id ?? name, topic) ? undefined : entity;
 }

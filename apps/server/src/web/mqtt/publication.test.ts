@@ -24,7 +24,7 @@ function read(
 		{
 			on: (name) => announcements.on(null, name),
 			set: (name, entities) => announcements.set(null, name, entities),
-			claim: (signal, domain) => announcements.claim(null, signal, domain),
+			claim: (...claim) => announcements.claim(null, ...claim),
 			held: (name) => announcements.held(null, name, NOW),
 			hold: (name, text) => announcements.hold(null, name, text, NOW),
 		},

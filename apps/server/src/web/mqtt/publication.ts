@@ -46,7 +46,7 @@ export interface Publication {
 export interface Announced {
 	on(topic: string): readonly Entity[];
 	set(configTopic: string, entities: readonly Entity[]): boolean;
-	claim(signal: string, domain: string): boolean;
+	claim(sensorId: string, attributeId: string, topic: string): boolean;
 	held(topic: string): string | undefined;
 	hold(topic: string, text: string): void;
 }

@@ -26,6 +26,7 @@ async function node(access: Pick<typeof database, "get"> = database) {
 	await store.load();
 	return {
 		store,
+		claim: (domain: string) => announcements.claim("ann", "ha", "boiler", `ha/${domain}/boiler/state`),
 		announce: (unit?: string) =>
 			announcements.set(
 				"ann",
@@ -35,6 +36,17 @@ async function node(access: Pick<typeof database, "get"> = database) {
 		units: (owner = "ann") => announcements.on(owner, "t").map(({ signal }) => signal.unit),
 	};
 }
+
+it("keeps a signal for its first entity across a restart, until its row is erased", async () => {
+	const first = await node();
+	expect(first.claim("sensor")).toBe(true);
+	await first.store.save();
+	const restarted = await node();
+	expect(["number", "sensor"].map(restarted.claim)).toEqual([false, true]);
+	await pool.query("delete from announcements where sensor_id = 'ha'");
+	await restarted.store.load();
+	expect(["number", "sensor"].map(restarted.claim)).toEqual([true, false]);
+});
 
 it("passes announcements, changes and removals on to a restarted server and to other nodes", async () => {
 	const [first, other] = [await node(), await node()];

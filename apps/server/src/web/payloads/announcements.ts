@@ -17,6 +17,8 @@ interface Announced {
 	/** The keys of `byTopic` that contain a wildcard. */
 	readonly filters: Set<string>;
 	count: number;
+	/** Number of reserved signals. They have the same limits as the entities, but are counted separately. */
+	claims: number;
 }
 
 /**
@@ -27,9 +29,9 @@ export class Announcements {
 	readonly #byId = new Map<string, { row: AnnouncementsTable; entities: readonly Entity[] }>();
 	readonly #byOwner = new Map<string | null, Announced>();
 	readonly #held = new BoundedMap<string, { readonly text: string; readonly at: number }>(HELD.messages);
-	readonly #domains = new BoundedMap<string, string>(MAX_TOTAL);
 	readonly #onAnnounced: (owner: string | null, topic: string) => void;
 	#count = 0;
+	#claims = 0;
 	/** Called with the id of a row that a device has changed. */
 	onChanged: ((id: string) => void) | undefined;
 
@@ -52,7 +54,7 @@ export class Announcements {
 				`an announcement beyond the limit of ${MAX_PER_OWNER} per user or ${MAX_TOTAL} per server`,
 			);
 		const sensor_id = (entities[0]?.feeds ?? entities[0]?.sensorId ?? "").replaceAll("\0", "");
-		const row = { id, owner, sensor_id, entities: JSON.stringify(entities) };
+		const row = { id, owner, sensor_id, entities: JSON.stringify(entities), source: null };
 		this.#replace(row, entities);
 		if (row.entities !== (before?.row.entities ?? "[]")) this.onChanged?.(id);
 		for (const { stateTopic } of entities) this.#onAnnounced(owner, stateTopic);
@@ -72,11 +74,18 @@ export class Announcements {
 		return [...(own.byTopic.get(topic) ?? []), ...byFilter];
 	}
 
-	/** Returns whether a domain, such as `sensor` or `number`, is the first to feed a signal since the server started. */
-	claim(owner: string | null, signal: string, domain: string): boolean {
-		const key = hash("sha1", `${owner} ${signal}`);
-		if (!this.#domains.has(key)) this.#domains.set(key, domain);
-		return this.#domains.get(key) === domain;
+	/** Reserves a signal for the first state topic that feeds it. Returns false if another topic has it. */
+	claim(owner: string | null, sensorId: string, attributeId: string, topic: string): boolean {
+		const id = hash("sha256", JSON.stringify([owner, sensorId, attributeId]));
+		const source = hash("sha256", topic);
+		const reserved = this.row(id);
+		if (reserved !== undefined) return reserved.source === source;
+		const claims = this.#byOwner.get(owner)?.claims ?? 0;
+		// Beyond the limits, existing signals must still get their values.
+		if (claims >= MAX_PER_OWNER || this.#claims >= MAX_TOTAL) return true;
+		this.#replace({ id, owner, sensor_id: sensorId.replaceAll("\0", ""), entities: "[]", source }, []);
+		this.onChanged?.(id);
+		return true;
 	}
 
 	/** Remembers an unread message, because a broker may deliver a retained value before its announcement. */
@@ -98,7 +107,7 @@ export class Announcements {
 
 	/** Drops the entities of a deleted account. Erasure deletes their rows. */
 	release(owner: string): void {
-		for (const { row } of this.#byId.values()) if (row.owner === owner) this.#replace(row, []);
+		for (const { row } of this.#byId.values()) if (row.owner === owner) this.#remove(row);
 	}
 
 	row(id: string): AnnouncementsTable | undefined {
@@ -119,12 +128,24 @@ export class Announcements {
 		const isOld = (id: string): boolean => !unsaved.has(id) && this.#byId.get(id) === before.get(id);
 		const gone = (ids ?? [...before.keys()]).filter(isOld);
 		const stored = rows.filter(({ id }) => isOld(id));
-		for (const id of gone) if (before.has(id)) this.#replace(before.get(id)!.row, []);
+		for (const id of gone) if (before.has(id)) this.#remove(before.get(id)!.row);
 		for (const row of stored) this.#replace(row, JSON.parse(row.entities));
 	}
 
+	#remove(row: AnnouncementsTable): void {
+		this.#replace({ ...row, source: null }, []);
+	}
+
 	#replace(row: AnnouncementsTable, entities: readonly Entity[]): void {
-		const own = this.#byOwner.get(row.owner) ?? { byTopic: new Map(), filters: new Set(), count: 0 };
+		const own = this.#byOwner.get(row.owner) ?? {
+			byTopic: new Map(),
+			filters: new Set(),
+			count: 0,
+			claims: 0,
+		};
+		const addedClaims = (row.source ? 1 : 0) - (this.row(row.id)?.source ? 1 : 0);
+		own.claims += addedClaims;
+		this.#claims += addedClaims;
 		const before = this.#byId.get(row.id)?.entities ?? [];
 		own.count += entities.length - before.length;
 		this.#count += entities.length - before.length;
@@ -140,9 +161,9 @@ export class Announcements {
 				own.byTopic.set(topic, (own.byTopic.get(topic) ?? new Set()).add(entity));
 				if (/[+#]/.test(topic)) own.filters.add(topic);
 			}
-		if (entities.length === 0) this.#byId.delete(row.id);
+		if (entities.length === 0 && row.source === null) this.#byId.delete(row.id);
 		else this.#byId.set(row.id, { row, entities });
-		if (own.count === 0) this.#byOwner.delete(row.owner);
+		if (own.count + own.claims === 0) this.#byOwner.delete(row.owner);
 		else this.#byOwner.set(row.owner, own);
 	}
 }

@@ -40,7 +40,6 @@ export class DryRun {
 			this.#update(registerAgain(update.metadata, this.attributes.get(update.attributeId)).metadata);
 			return undefined;
 		}
-		if ("action" in update) this.attributes.delete(update.attributeId);
 		const rounds = (event.payload as JsonRecord).rounds === true;
 		const frame = new PendingFrame(measurementsOf(event, arrived), { count: 1, keepsTexts, rounds });
 		Array.from(frame.read(new AttributeStore(), [...this.attributes.values()]));

@@ -34,12 +34,12 @@ describe("the lines of Home Assistant", () => {
 		expect(await written(lines)).toEqual(["temperature °C 21,20,25"]);
 	});
 
-	it("corrects a unit that an earlier release has assumed, and reports that once", async () => {
+	it("reports a unit that an earlier release has wrongly assumed, and changes neither it nor the numbers", async () => {
 		const device = new TestDevice({ recipe: OLD }, [["a.x/climate/x", "temperature", "temperature", "°C"]]);
 		expect(await written([thermostat(68, "°F"), thermostat(70, "°F")], device)).toEqual([
-			"temperature °F 68,70",
+			"temperature °C 68,70",
 		]);
-		expect(device.misfits).toEqual([expect.stringContaining("was labelled °C")]);
+		expect(device.misfits).toEqual(Array(2).fill(expect.stringContaining("the device states °F")));
 	});
 
 	it.each([
@@ -99,11 +99,11 @@ describe("MQTT", () => {
 		return device.signals.map(([sensor, id, , , values]) => `${sensor} ${id} ${values}`);
 	}
 
-	it("gives each new entity of a house a sensor, and continues its existing signals", async () => {
+	it("keeps the sensor of earlier releases for every entity that they stored", async () => {
 		const device = new TestDevice(undefined, [["ha", "old", "numeric", null]]);
 		expect(await published(["ha/sensor/old", "ha/sensor/new", "ha/counter/new"], device)).toEqual([
 			"ha old 0",
-			"ha/sensor/new new 1",
+			"ha new 1",
 			"ha/counter/new new 2",
 		]);
 	});

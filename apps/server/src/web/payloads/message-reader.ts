@@ -301,7 +301,7 @@ export class MessageReader {
 			announced: {
 				on: (each) => announcements.on(owner, each),
 				set: (each, entities) => announcements.set(owner, each, entities),
-				claim: (signal, domain) => announcements.claim(owner, signal, domain),
+				claim: (...claim) => announcements.claim(owner, ...claim),
 				held: (each) => announcements.held(owner, each, clock.now()),
 				hold: (each, text) => announcements.hold(owner, each, text, clock.now()),
 			},

@@ -33,9 +33,11 @@ export function senderRecipes(
 			const sensor = resolve(sensorId);
 			if (sensor.isNew || !may(sender, "feed", sensor)) return NEW_SENSOR;
 			const recipe = recipes.get(sensor.id);
-			const given = registry.lookup(sensor.id)?.given?.attributes;
+			const record = registry.lookup(sensor.id);
+			const given = record?.given?.attributes;
+			const signalCount = record?.store?.size;
 			// A sensor has no recipe yet if a channel or another node has created it.
-			return recipe === undefined ? { ...NEW_SENSOR, given } : { recipe, given };
+			return recipe === undefined ? { ...NEW_SENSOR, given, signalCount } : { recipe, given, signalCount };
 		},
 		extend: (sensorId, addition) => recipes.extend(resolve(sensorId).id, addition),
 		record(sensorId, message, misfits) {

@@ -30,4 +30,6 @@ export interface AnnouncementsTable {
 	owner: string | null;
 	sensor_id: string;
 	entities: string;
+	/** Set if the row instead reserves a signal for the state topic with this hash. Its id is then derived from the signal. */
+	source: string | null;
 }

@@ -67,6 +67,10 @@ const misfitSchema = z.object({
 		.boolean()
 		.optional()
 		.describe("Whether the field is not stored. Skipping it in the recipe ends the report."),
+	unit: z
+		.string()
+		.optional()
+		.describe("The unit that the field probably has. Setting it in the recipe ends the report."),
 	count: z.int().describe("Number of messages with this problem."),
 	last_at: z.iso.datetime(),
 });

@@ -36,6 +36,7 @@ function messagesAt(now: number, past: number): Record<string, Message[]> {
 			["zigbee2mqtt/door", { contact: false, battery: 97, linkquality: 116 }],
 		],
 		loft: [["loft/sensor/temperature/state", "19.5"]],
+		homeassistant: [["homeassistant/sensor/boiler/state", "48.5"]],
 		cottage: [
 			["cottage/sensor/boiler/state", "48.5"],
 			["cottage/switch/pump/state", "on"],

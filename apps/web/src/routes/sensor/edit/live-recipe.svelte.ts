@@ -22,6 +22,8 @@ export class LiveRecipe {
 	preview = $state.raw<Preview>();
 	/** The parts of messages that did not fit the recipe. */
 	misfits = $state.raw<readonly string[]>([]);
+	/** The probable units of the fields that are labelled with another. */
+	units = $state.raw<ReadonlyMap<string, string>>(new Map());
 	/** The recipes of the owner's other devices of the same kind. */
 	offers = $state.raw<SensorRecipe["offers"]>([]);
 	/** Why the preview failed; empty if it succeeded. */
@@ -52,6 +54,7 @@ export class LiveRecipe {
 			const corrections = (read.time_corrections ?? []).map(timeCorrectionText);
 			this.problem = "";
 			this.misfits = problems;
+			this.units = new Map(read.misfits.flatMap(({ field, unit }) => (field && unit ? [[field, unit]] : [])));
 			this.offers = offers;
 			this.preview = {
 				table: {

@@ -3,10 +3,18 @@ import type { ScaleConversion } from "@sensocto/protocol/schemas";
 import RecipeForm from "./recipe-form.svelte";
 import ScaleConversions from "./scale-conversions.svelte";
 
-/** The recipe's form, and after it the conversions that the saved recipe calls for. */
-const { close, id }: { id: string; close: () => void } = $props();
+interface Props {
+	id: string;
+	/** The conversions of a recipe that is already saved. They replace the form. */
+	pending?: ScaleConversion[];
+	close: () => void;
+}
 
-let conversions = $state.raw<ScaleConversion[]>([]);
+/** The recipe's form, and after it the conversions that the saved recipe calls for. */
+const { close, id, pending = [] }: Props = $props();
+
+// svelte-ignore state_referenced_locally
+let conversions = $state.raw(pending);
 
 function saved(offered: ScaleConversion[]): void {
 	conversions = offered;
