@@ -87,10 +87,12 @@ test("two runs are aligned and overlaid, and the URL keeps that beside a missing
 	page,
 	platform,
 }) => {
-	await importTable(platform, "before", RUN);
+	await importTable(platform, "before", { ...RUN, rows: RUN.rows.slice(0, 500) });
 	await importTable(platform, "after", { ...RUN, startMs: Date.UTC(2024, 7, 1) });
-	await page.goto("/compare?signals=before/ramp,gone/ramp,after/ramp");
+	await page.goto("/compare?signals=before/ramp,gone/ramp,after/ramp,%E0&window=9000");
+	await expect(page).toHaveURL(/at=/);
 	await page.getByLabel("Time axis").selectOption("aligned");
+	await expect(page.getByTestId("window-all")).toHaveAttribute("aria-pressed", "true");
 	await (await openLaneMenu(page, "ramp")).getByRole("button", { name: "Overlay" }).click();
 	await page.getByTestId("window-10000").click();
 	await expect.poll(windowOf(page)).toBe(10_000);

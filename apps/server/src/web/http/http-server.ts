@@ -103,7 +103,9 @@ export class HttpServer implements Worker {
 		app.addHook("onRequest", async (request, reply) => {
 			this.#options.requests.add(reply);
 			reply.header("x-request-id", request.id);
-			checkText(request.raw);
+			// The server does not read the query of a page, and a page opens what it can of a damaged link.
+			const isFallback = request.is404 || request.routeOptions.url === "/*";
+			if (!(isFallback && isPage(request))) checkText(request.raw);
 		});
 		await app.register(helmet, {
 			contentSecurityPolicy: { useDefaults: false, directives: CONTENT_SECURITY_POLICY },
@@ -165,14 +167,17 @@ export class HttpServer implements Worker {
 		app.setNotFoundHandler(async (request, reply) => {
 			const isAsset = request.method === "GET" && request.url.startsWith("/assets/");
 			if (isAsset && (await this.#context.forwarder.forwardAsset(request, reply))) return reply;
-			const isPage =
-				request.method === "GET" && !/^\/(api|assets|socket|health|metrics)(\/|\?|$)/.test(request.url);
-			if (!isPage) return answerUnknownPath(request, reply);
+			if (!isPage(request)) return answerUnknownPath(request, reply);
 			if (!built)
 				return reply.code(503).type("text/plain").send("The web UI is not built. Run `npm run build`.");
 			return reply.header("cache-control", "no-cache").sendFile("index.html");
 		});
 	}
+}
+
+/** Whether the web UI handles a request that has no route. */
+function isPage({ method, url }: { method: string; url: string }): boolean {
+	return method === "GET" && !/^\/(api|assets|socket|health|metrics)(\/|\?|$)/.test(url);
 }
 
 /** Headers that the server stores or returns. Others may come from a proxy or another site, in any encoding. */

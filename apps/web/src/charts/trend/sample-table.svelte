@@ -1,27 +1,26 @@
 <script lang="ts">
 import type { AttributeType } from "@sensocto/protocol";
 import { pulse } from "../../stores/pulse.svelte.ts";
-import { session } from "../../stores/session.svelte.ts";
 import { roundedText, significantText } from "../../text/number-text.ts";
 import { toShown } from "../../text/shown-unit.ts";
 import ScrollRegion from "../../ui/scroll-region.svelte";
 import { fieldUnit } from "../readout/field-unit.ts";
 import { fieldText } from "../readout/value-text.ts";
 import type { AttributeTrack } from "./data/attribute-track.svelte.ts";
-import { firstAtOrAfter } from "./data/trend-segment.ts";
-import { instantText } from "./time-text.ts";
+import { firstAtOrAfter, SAME_TIME_MS } from "./data/trend-segment.ts";
 import type { TimeRange } from "./trend-axis.svelte.ts";
 
 interface Props {
 	track: AttributeTrack;
 	/** Returns the window, in the time of the track. */
 	range: () => TimeRange;
+	timeText: (timeMs: number) => string;
 	type: AttributeType;
 	unit: string | null;
 	label: string;
 }
 
-const { track, range, type, unit, label }: Props = $props();
+const { track, range, timeText, type, unit, label }: Props = $props();
 
 /** Maximum number of rows. The CSV export contains all samples. */
 const MAX_ROWS = 200;
@@ -52,7 +51,10 @@ const total = $derived.by(() => {
 	const { fromMs, toMs } = range();
 	return track
 		.segments()
-		.reduce((sum, segment) => sum + firstAtOrAfter(segment, toMs) - firstAtOrAfter(segment, fromMs), 0);
+		.reduce(
+			(sum, segment) => sum + firstAtOrAfter(segment, toMs + SAME_TIME_MS) - firstAtOrAfter(segment, fromMs),
+			0,
+		);
 });
 const heads = $derived(
 	type.fields.map((field, index) => {
@@ -82,7 +84,7 @@ const heads = $derived(
 		<tbody>
 			{#each rows as row, index (index)}
 				<tr>
-					<th scope="row">{instantText(row.at, session.serverNow())}</th>
+					<th scope="row">{timeText(row.at)}</th>
 					{#each row.cells as cell, column (column)}
 						<td>{cell}</td>
 					{/each}

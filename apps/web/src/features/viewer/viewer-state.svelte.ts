@@ -1,3 +1,4 @@
+import { untrack } from "svelte";
 import { SvelteMap } from "svelte/reactivity";
 import type { SignalEvent } from "../../charts/trend/data/signal-event.ts";
 import type { Backdrop, Palette } from "../../charts/trend/plot-canvas.ts";
@@ -51,7 +52,12 @@ export class ViewerState {
 
 	/** The notes and phases at their times on the axis, in the order of `notes.all`. */
 	readonly noteEvents: readonly SignalEvent[] = $derived.by(() =>
-		this.notes.all.map((note) => onAxis(note, this.timeline.shiftOf(note.sensorId))),
+		this.notes.all.map((note) => {
+			const namesSensor = this.view.sensorIds.length > 1 && this.notes.annotationOf(note)?.sensor_id;
+			const name = untrack(() => this.view.find(note.sensorId)?.sensor_name);
+			const text = namesSensor ? `${name}: ${note.text}` : note.text;
+			return onAxis({ ...note, text }, this.timeline.shiftOf(note.sensorId));
+		}),
 	);
 
 	readonly ticks: readonly TimeTick[] = $derived.by(() =>

@@ -47,16 +47,21 @@ syncClockWithUrl({
 $effect(() => {
 	router.arrivals;
 	axis.live;
+	if (timeline.isRecorded) untrack(openRecording);
+});
+
+function openRecording(): void {
 	if (bounds === undefined) return;
-	untrack(() => {
-		const { heldAt, windowMs } = readClockQuery(router.query, isTrendWindow, Number.POSITIVE_INFINITY);
-		const hasSamples =
-			heldAt !== undefined && heldAt >= bounds.fromMs && heldAt - axis.windowMs <= bounds.toMs;
-		if (hasSamples) viewClock.hold(heldAt);
-		else if (heldAt === undefined && windowMs !== undefined)
-			axis.moveTo({ fromMs: bounds.fromMs, toMs: bounds.fromMs + windowMs });
-		else axis.moveTo(bounds);
-	});
+	const { heldAt, windowMs } = readClockQuery(router.query, isTrendWindow, Number.POSITIVE_INFINITY);
+	if (heldAt !== undefined) viewClock.hold(heldAt);
+	else if (windowMs !== undefined) axis.moveTo({ fromMs: bounds.fromMs, toMs: bounds.fromMs + windowMs });
+	else axis.moveTo(bounds);
+}
+
+// An old link, a shift or the removal of a recording can leave the window beside all samples.
+$effect(() => {
+	const { fromMs, toMs } = axis.window;
+	if (bounds && (toMs < bounds.fromMs || fromMs > bounds.toMs)) untrack(() => axis.moveTo(bounds));
 });
 
 $effect(() => {

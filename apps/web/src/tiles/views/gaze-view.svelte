@@ -50,7 +50,7 @@ $effect(() => {
 </script>
 
 <svg
-	class="flex-none bg-plot border border-line rounded-lg"
+	class="flex-none max-w-full bg-plot border border-line rounded-lg"
 	viewBox="-4 -4 {100 * ASPECT_RATIO + 8} 108"
 	role="img"
 	style:height="{height}px"

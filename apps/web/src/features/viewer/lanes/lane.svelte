@@ -17,6 +17,7 @@ import { groupKey, lanePlots, type SignalGroup } from "./lane-plots.ts";
 import LaneRow from "./lane-row.svelte";
 import LineRow from "./line-row.svelte";
 import LoadedSignal from "./loaded-signal.svelte";
+import PlotSurface from "./plot-surface.svelte";
 import SignalStatus from "./signal-status.svelte";
 import StructureView from "./structure-view.svelte";
 
@@ -131,12 +132,26 @@ function reveal(element: HTMLElement): void {
 					<SignalStatus {viewer} signal={first} />
 				{/if}
 			{/snippet}
-			<div class="time-area flex flex-col pt-1 phone:left-0">
+			<div class="time-area flex flex-col pt-1 phone:left-0!">
 				{#if reader && isVisible}
 					<StructureView {viewer} signal={first} {reader} height={structureHeight - 8} />
 				{/if}
 			</div>
 		</LaneRow>
+		{#if plots.length === 0 && !viewer.isWall}
+			<!-- The figure has no time axis, so this strip takes the cursor. -->
+			<div class="relative h-8 ml-(--head-width) phone:ml-0">
+				<PlotSurface
+					{viewer}
+					label={first.name}
+					reading=""
+					step={(timeMs, direction) => timeMs + direction * first.attribute.interval_ms}
+					testid="events"
+				>
+					<div class="time-area my-1 rounded-md bg-surface-2"></div>
+				</PlotSurface>
+			</div>
+		{/if}
 	{:else if plots.length === 0}
 		<EventRow
 			{viewer}

@@ -88,7 +88,7 @@ function step(timeMs: number, direction: 1 | -1): number | undefined {
 								stroke-dasharray={line.dash.join(" ")}
 							/>
 						</svg>
-						<span class="text-soft wrap-anywhere">{line.name}</span>
+						<span class="text-soft wrap-anywhere overflow-hidden text-ellipsis">{line.name}</span>
 						<span class="value" data-testid="panel-value"
 							><b>{values[index]}</b> <small class="text-caption">{plot.units[line.axis]}</small></span
 						>
@@ -118,6 +118,9 @@ function step(timeMs: number, direction: 1 | -1): number | undefined {
 
 <style>
 li {
+	display: flex;
+	align-items: center;
+	gap: 4px;
 	min-width: 0;
 	overflow: hidden;
 	white-space: nowrap;
@@ -125,10 +128,12 @@ li {
 }
 
 .overlay li {
+	display: block;
 	white-space: normal;
 }
 
 svg {
+	flex: none;
 	display: inline;
 	width: 20px;
 	height: 4px;
@@ -138,11 +143,16 @@ svg {
 /* A reading must not move the lanes when its length changes. */
 .value {
 	display: inline-block;
+	flex: none;
 	min-width: 5.5em;
 	white-space: nowrap;
 }
 
 @media (min-width: 761px) {
+	.value {
+		min-width: 0;
+	}
+
 	.overlay {
 		row-gap: 6px;
 		padding-top: 20px;

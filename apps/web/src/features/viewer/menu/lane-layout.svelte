@@ -86,7 +86,7 @@ function setScale(event: SubmitEvent): void {
 	</label>
 {/snippet}
 
-<div class="grid grid-cols-2 gap-1.5 pt-4 border-t border-line">
+<div class="grid grid-cols-2 gap-1.5 pt-4 border-t border-line *:px-1 phone:*:text-xs">
 	<button
 		type="button"
 		class="btn"
@@ -127,7 +127,7 @@ function setScale(event: SubmitEvent): void {
 {/if}
 {#if shown}
 	<form onsubmit={setScale}>
-		<div class="flex items-end gap-1.5">
+		<div class="flex items-end gap-1.5 phone:grid phone:grid-cols-2">
 			{@render limit("low", "Minimum")}
 			{@render limit("high", "Maximum")}
 			<button type="submit" class="btn">Set scale</button>

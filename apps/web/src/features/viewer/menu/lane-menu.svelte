@@ -94,11 +94,18 @@ async function save(): Promise<void> {
 		</p>
 	</div>
 	{#if page === "table" && reader?.samples}
-		<SampleTable track={reader.samples} range={shown} {type} unit={attribute.unit} {label} />
+		<SampleTable
+			track={reader.samples}
+			range={shown}
+			timeText={(timeMs) => viewer.timeline.text(timeMs - reader.shiftMs)}
+			{type}
+			unit={attribute.unit}
+			{label}
+		/>
 	{:else if page === "raw" && reader}
 		<RawInspector buffer={reader.track.buffer} {type} {label} />
 	{:else}
-		<div class="grid grid-cols-2 gap-1.5">
+		<div class="grid grid-cols-2 gap-1.5 *:px-1 phone:*:text-xs">
 			{@render opener("alarm", "Alarm", "lane-alarm")}
 			{#if ["ecg", "rr", "ppg"].includes(type.type)}
 				{@render opener("hrv", "Analyse HRV", `analyse-${attributeId}`)}
