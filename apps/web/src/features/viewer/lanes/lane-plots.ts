@@ -88,5 +88,7 @@ export function readingDecimals(part: SignalGroup, neededDecimals: number): numb
 	const isRounded =
 		part.signal.attribute.provenance === "derived" || ROUNDED_TYPES.includes(part.signal.type.type);
 	if (usual !== undefined && isRounded) return usual;
-	return Math.max(usual ?? 0, neededDecimals);
+	const decimals = Math.max(usual ?? 0, neededDecimals);
+	// A conversion adds decimals that were never measured.
+	return usual !== undefined && part.group.shown.scale !== 1 ? Math.min(decimals, usual + 1) : decimals;
 }

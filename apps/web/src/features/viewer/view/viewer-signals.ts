@@ -65,7 +65,13 @@ export function viewerSignals(
 			const attributeId = attribute.attribute_id;
 			const type = catalogued(attribute);
 			const label = labels.get(attributeId) ?? attributeId;
-			const name = sensors.length > 1 ? `${sensorNames.get(sensorId)}: ${label}` : sentenceCase(label);
+			const sensorName = sensorNames.get(sensorId) ?? sensorId;
+			// "Kitchen temperature" needs no second "temperature".
+			const isImplied =
+				shown.length === 1 &&
+				(attributeId === "value" || sensorName.toLowerCase().endsWith(` ${label.toLowerCase()}`));
+			const qualified = isImplied ? sensorName : `${sensorName}: ${label}`;
+			const name = sensors.length > 1 ? qualified : sentenceCase(label);
 			const groups = hasLabels(attribute) ? [] : panelGroups(type, attribute.unit);
 			const sensorToken = sensor.color ? seriesStyle(sensorId, sensor.color).token : colorOf(sensorId);
 			const token = attribute.color
