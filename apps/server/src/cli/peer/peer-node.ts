@@ -7,11 +7,12 @@ import {
 	leaderOf,
 	PROTOCOLS,
 	type RoomTicket,
+	sourcesOf,
 	TopicMesh,
 } from "@sensocto/peer";
 import type { Link, RoomDoc } from "@sensocto/room-doc";
 import { type Scope, Supervisor, systemClock } from "@sensocto/supervision";
-import { type DownloadTarget, FileDownloader, sourcesOf } from "../../domain/rooms/files/file-downloader.ts";
+import { type DownloadTarget, FileDownloader } from "../../domain/rooms/files/file-downloader.ts";
 import { FileExchange } from "../../domain/rooms/files/file-exchange.ts";
 import { coalesce } from "../../infrastructure/coalesce.ts";
 import type { Blob } from "../../storage/blobs/blob-files.ts";

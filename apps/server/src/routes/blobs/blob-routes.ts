@@ -1,7 +1,7 @@
 import fastifyStatic from "@fastify/static";
+import { isRecordingFile } from "@sensocto/peer";
 import { SensoctoError } from "@sensocto/protocol";
 import { z } from "zod";
-import { isRecordingFile } from "../../domain/rooms/files/file-kinds.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";

@@ -1,10 +1,10 @@
 import type { Readable } from "node:stream";
 import fastifyStatic from "@fastify/static";
+import { FILES_PATH, mediaType } from "@sensocto/peer";
 import { SensoctoError } from "@sensocto/protocol";
 import { z } from "zod";
 import type { Uploads } from "../../domain/quotas/uploads.ts";
-import { mediaType } from "../../domain/rooms/files/file-kinds.ts";
-import { FILES_PATH, type RoomFiles } from "../../domain/rooms/files/room-files.ts";
+import type { RoomFiles } from "../../domain/rooms/files/room-files.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import { FILE_SCHEMA, type TypedApp } from "../../infrastructure/typed-app.ts";
 import { personOf } from "../../policy/identity.ts";

@@ -1,13 +1,13 @@
 import { randomBytes } from "node:crypto";
 import { buffer } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
-import { LeaderLink, type RoomTicket, readTicket, TopicMesh } from "@sensocto/peer";
+import { LeaderLink, type RoomTicket, readTicket, sourcesOf, TopicMesh } from "@sensocto/peer";
 import type { MemoryNode } from "@sensocto/peer/testing";
 import { RoomDoc } from "@sensocto/room-doc";
 import { type Clock, Supervisor } from "@sensocto/supervision";
 import { expect } from "vitest";
 import { listedFiles } from "../../../src/cli/peer/peer-files.ts";
-import { FileDownloader, sourcesOf } from "../../../src/domain/rooms/files/file-downloader.ts";
+import { FileDownloader } from "../../../src/domain/rooms/files/file-downloader.ts";
 import { NETWORK, type SteppedServer } from "./stepped-server.ts";
 
 /** Server time within which a peer must have the document, in ms. */

@@ -1,9 +1,9 @@
+import { RECORDING_EXTENSION } from "@sensocto/peer";
 import { type Kysely, type Selectable, sql } from "kysely";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import type { Schema } from "../../../infrastructure/database/schema.ts";
 import type { Blob } from "../../../storage/blobs/blob-files.ts";
 import type { RoomPerson } from "../live/presence.ts";
-import { RECORDING_EXTENSION } from "./file-kinds.ts";
 import type { AttachedRecordingsTable, AttachedSensor } from "./tables.ts";
 
 /** An attached recording with its file. */

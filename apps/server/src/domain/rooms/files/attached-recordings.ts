@@ -1,3 +1,4 @@
+import { FILES_PATH, isFileAddress, isRecordingFile, RECORDING_EXTENSION } from "@sensocto/peer";
 import { SensoctoError } from "@sensocto/protocol";
 import { type AttachedRecording, attachedRecordingSchema } from "@sensocto/protocol/schemas";
 import type { ListedRecording } from "@sensocto/room-doc";
@@ -18,9 +19,8 @@ import type { RoomRows } from "../room-rows.ts";
 import type { RoomStore } from "../room-store.ts";
 import type { AttachedRecordingRows, AttachedRow, NewAttachedRow } from "./attached-recording-rows.ts";
 import type { FileCopies } from "./file-copies.ts";
-import { isRecordingFile, RECORDING_EXTENSION } from "./file-kinds.ts";
 import { withSensorNames } from "./recording-header.ts";
-import { FILES_PATH, isFileAddress, type RoomFiles } from "./room-files.ts";
+import type { RoomFiles } from "./room-files.ts";
 
 /** Maximum number of attached recordings in a room. */
 export const MAX_ATTACHED = 500;

@@ -1,10 +1,11 @@
+import { FILES_PATH } from "@sensocto/peer";
 import { HOUR_MS } from "@sensocto/protocol";
 import type { Clock, Mailbox, Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import { Job } from "../../../infrastructure/job.ts";
 import type { FileExchange } from "./file-exchange.ts";
-import { FILES_PATH, type RoomFiles } from "./room-files.ts";
+import type { RoomFiles } from "./room-files.ts";
 
 /** Maximum number of queued copies. The hourly job picks up any overflow. */
 const MAX_WAITING = 1_000;

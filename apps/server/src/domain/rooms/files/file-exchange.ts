@@ -1,4 +1,13 @@
-import { type HeldTickets, type Link, leaderOf, listenOnce, PROTOCOLS, readTicket } from "@sensocto/peer";
+import {
+	type HeldTickets,
+	type Link,
+	leaderOf,
+	listenOnce,
+	PROTOCOLS,
+	readTicket,
+	type Source,
+	sourcesOf,
+} from "@sensocto/peer";
 import { isRecord } from "@sensocto/protocol";
 import type { Scope } from "@sensocto/supervision";
 import type { Blob } from "../../../storage/blobs/blob-files.ts";
@@ -11,8 +20,6 @@ import {
 	type DownloadTarget,
 	FileDownloader,
 	type FileDownloaderOptions,
-	type Source,
-	sourcesOf,
 } from "./file-downloader.ts";
 
 /**

@@ -1,3 +1,4 @@
+import { FILE_ADDRESS, FILES_PATH, isRecordingFile, readFileKind } from "@sensocto/peer";
 import { BoundedMap, SensoctoError } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
@@ -9,19 +10,10 @@ import type { Blob } from "../../../storage/blobs/blob-files.ts";
 import type { BlobStore } from "../../../storage/blobs/blob-store.ts";
 import type { Space } from "../../quotas/space-pools.ts";
 import type { FileExchange, Requester } from "./file-exchange.ts";
-import { isRecordingFile, readFileKind } from "./file-kinds.ts";
 import { LegacyFiles } from "./legacy-files.ts";
-
-/** URL prefix of room files. It is followed by the id of the room of the upload and the file name. */
-export const FILES_PATH = "/api/media/";
 
 /** Maximum number of cached lookups, which are used while the database is down. */
 const MAX_CACHED = 1_000;
-
-const ADDRESS = /^\/api\/media\/([\w-]+)\/([\w-]+\.\w+)$/;
-
-/** Whether a text has the form of a room file's URL path. */
-export const isFileAddress = (text: string): boolean => ADDRESS.test(text);
 
 const HASH = /^[\da-f]{64}$/;
 
@@ -167,7 +159,7 @@ export class RoomFiles implements Worker {
 		const find = async () => (await blobs.named(address)).find((file) => file.roomId === roomId);
 		let known = await find();
 		if (known === undefined) {
-			const [, own, file] = ADDRESS.exec(address) ?? [];
+			const [, own, file] = FILE_ADDRESS.exec(address) ?? [];
 			if (own === roomId && file !== undefined && (await this.#earlier.move(roomId, file)))
 				known = await find();
 		}
@@ -205,7 +197,7 @@ export class RoomFiles implements Worker {
 	/** Returns the rooms that may have a file: those that reference or list it, and the room of the upload. */
 	async #roomsWith(address: string): Promise<Set<string>> {
 		const { blobs, database } = this.#context;
-		const [, own] = ADDRESS.exec(address) ?? [];
+		const [, own] = FILE_ADDRESS.exec(address) ?? [];
 		const named = await blobs.named(address);
 		const playing = await database
 			.get()

@@ -1,9 +1,9 @@
+import { MAX_ITEMS } from "@sensocto/peer";
 import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { ListState } from "../../../storage/documents/document-messages.ts";
 import type { ListSurface } from "../documents/shared-list.ts";
 import { invalid, isTexts, missing } from "../live/read-request.ts";
 import { type Answer, type Request, Surface, type SurfaceContext } from "../live/surface.ts";
-import { MAX_ITEMS } from "./playlist.ts";
 
 /** A playlist item and its source. */
 interface Entry {

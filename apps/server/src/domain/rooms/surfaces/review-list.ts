@@ -1,14 +1,18 @@
 import { isDeepStrictEqual } from "node:util";
+import {
+	ITEM_ID,
+	type ListReader,
+	MAX_ITEMS,
+	MEDIA_READER,
+	MediaPlayer,
+	Object3DPlayer,
+	SCENE_READER,
+	validItems,
+} from "@sensocto/peer";
 import type { MediaItem, Object3DItem, Object3DState, PlayerState } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { type SurfaceResource, surfaceRefusal } from "../../../policy/surfaces.ts";
 import type { ListState } from "../../../storage/documents/document-messages.ts";
-import { isTime } from "../live/read-request.ts";
-import { MediaPlayer } from "./media/media-player.ts";
-import { readDescription, readMediaItem } from "./media/media-surface.ts";
-import { Object3DPlayer, readCamera } from "./object3d/object3d-player.ts";
-import { readSceneItem } from "./object3d/object3d-surface.ts";
-import { MAX_ITEMS } from "./playlist.ts";
 
 type Item = ListState["items"][number];
 
@@ -18,31 +22,16 @@ interface List<I, P> {
 }
 
 /** Expresses the edits of one type of list with the parsers and the player that handle the channel's requests. */
-interface ListType<I, P> {
-	/** Returns an item as the channel would have created it, or null if the channel would reject it. */
-	readItem(item: I): I | null;
-	/** Returns the known fields of a player state, or undefined if a value is invalid. */
-	readPlayer(player: P): P | undefined;
+interface ListType<I, P> extends ListReader<I, P> {
 	/** Returns the part of an edit that the commands which need no control can achieve. */
 	withoutControl(before: List<I, P>, after: List<I, P>, clock: Clock): List<I, P>;
 }
-
-/** The ids of new items are chosen by their author, and become database keys. */
-const ITEM_ID = /^[\w-]{1,64}$/;
 
 /** Largest accepted difference between the reported start of the next item and the server's clock, in ms. */
 const MAX_SKEW_MS = 5_000;
 
 const MEDIA: ListType<MediaItem, PlayerState> = {
-	readItem({ duration_ms, id, kind, source, start_ms, title }) {
-		const url = kind === "youtube" ? `https://youtu.be/${source}?t=${Math.floor(start_ms / 1_000)}` : source;
-		const item = readMediaItem(id, { title, url });
-		return item && { ...item, ...readDescription({ duration_ms }) };
-	},
-	readPlayer: ({ item_id, position_ms, revision, server_time_ms, state }) =>
-		[position_ms, revision, server_time_ms].every(isTime)
-			? { state, item_id, position_ms, server_time_ms, revision }
-			: undefined,
+	...MEDIA_READER,
 	withoutControl(before, after, clock) {
 		const player = new MediaPlayer(clock);
 		player.follow(before.items, before.player);
@@ -62,11 +51,7 @@ const MEDIA: ListType<MediaItem, PlayerState> = {
 };
 
 const SCENES: ListType<Object3DItem, Object3DState> = {
-	readItem: ({ id, source, title }) => readSceneItem(id, { title, url: source }),
-	readPlayer({ camera: given, item_id, revision }) {
-		const camera = given && readCamera(given);
-		return camera === undefined || !isTime(revision) ? undefined : { item_id, camera, revision };
-	},
+	...SCENE_READER,
 	withoutControl(before, after) {
 		const player = new Object3DPlayer(before.items);
 		for (const item of after.items) if (!player.items.some(({ id }) => id === item.id)) player.add(item);
@@ -81,10 +66,12 @@ const isSameExceptTime = (a: object, b: object): boolean =>
 /** Returns a list without the items and the player state that the room channel would reject from anyone. */
 export function validList({ items: given, list, player }: ListState, clock: Clock): ListState {
 	const type: ListType<Item, ListState["player"]> = list === "media" ? MEDIA : SCENES;
-	const unique = new Map<string, Item>(given.map((item) => [item.id, item]));
-	const items = [...unique.values()].flatMap((item) => (ITEM_ID.test(item.id) && type.readItem(item)) || []);
 	const initial = (list === "media" ? new MediaPlayer(clock) : new Object3DPlayer()).state;
-	return { list, items: items.slice(0, MAX_ITEMS), player: type.readPlayer(player) ?? initial } as ListState;
+	return {
+		list,
+		items: validItems<Item>(type, given),
+		player: type.readPlayer(player) ?? initial,
+	} as ListState;
 }
 
 /**

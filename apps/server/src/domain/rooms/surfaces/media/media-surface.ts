@@ -1,16 +1,12 @@
+import { isTime, MediaPlayer, readDescription, readMediaItem } from "@sensocto/peer";
 import { type MediaItem, type PlayerState, phrase, SensoctoError } from "@sensocto/protocol";
-import { invalid, isTime, missing, readTitle } from "../../live/read-request.ts";
+import { invalid, missing } from "../../live/read-request.ts";
 import type { SurfaceKind } from "../../live/room-server.ts";
 import type { Answer, Request, SurfaceContext } from "../../live/surface.ts";
 import { PlaylistSurface, type SavedPlaylist } from "../playlist-surface.ts";
-import { readMediaAddress } from "./media-address.ts";
-import { MediaPlayer } from "./media-player.ts";
 
 /** The persisted state of the media playlist. */
 export type SavedMedia = SavedPlaylist<MediaItem, PlayerState>;
-
-/** Maximum accepted duration of an item, in ms (one week). */
-const MAX_DURATION_MS = 604_800_000;
 
 /** Synchronised audio and video playback for a room. */
 export class MediaSurface extends PlaylistSurface<MediaItem, MediaPlayer> {
@@ -85,30 +81,6 @@ export class MediaSurface extends PlaylistSurface<MediaItem, MediaPlayer> {
 		return {};
 	}
 }
-
-/** Creates an item from an `add` request. Returns null if the URL is not playable. */
-export function readMediaItem(id: string, { title, url }: Request): MediaItem | null {
-	const source = typeof url === "string" ? readMediaAddress(url) : null;
-	if (source === null) return null;
-	const isVideo = source.kind === "youtube";
-	return {
-		id,
-		kind: source.kind,
-		source: isVideo ? source.videoId : source.url,
-		title: readTitle(title),
-		duration_ms: null,
-		start_ms: isVideo ? source.startMs : 0,
-	};
-}
-
-/** Returns the valid fields of a `describe` request. */
-export const readDescription = ({
-	duration_ms,
-	title,
-}: Request): Partial<Pick<MediaItem, "duration_ms" | "title">> => ({
-	...(isTime(duration_ms) && duration_ms > 0 && { duration_ms: Math.min(duration_ms, MAX_DURATION_MS) }),
-	...(typeof title === "string" && { title: readTitle(title) }),
-});
 
 /** The entry for the registry of surfaces. */
 export const media: SurfaceKind = {

@@ -1,10 +1,10 @@
+import { Object3DPlayer, readCamera, readSceneItem } from "@sensocto/peer";
 import type { Object3DItem, Object3DState } from "@sensocto/protocol";
 import type { ListState } from "../../../../storage/documents/document-messages.ts";
-import { invalid, missing, readTitle } from "../../live/read-request.ts";
+import { invalid, missing } from "../../live/read-request.ts";
 import type { SurfaceKind } from "../../live/room-server.ts";
 import type { Answer, Request, SurfaceContext } from "../../live/surface.ts";
 import { PlaylistSurface, type SavedPlaylist } from "../playlist-surface.ts";
-import { Object3DPlayer, readCamera, readSceneAddress } from "./object3d-player.ts";
 
 /** The persisted state of the scene list. */
 export type SavedObject3D = SavedPlaylist<Object3DItem, Object3DState>;
@@ -92,12 +92,6 @@ export class Object3DSurface extends PlaylistSurface<Object3DItem, Object3DPlaye
 			);
 		return this.add(item);
 	}
-}
-
-/** Creates an item from an `add` request. Returns null if the URL is not an uploaded scene. */
-export function readSceneItem(id: string, { title, url }: Request): Object3DItem | null {
-	const scene = typeof url === "string" ? readSceneAddress(url) : null;
-	return scene && { ...scene, id, title: readTitle(title) };
 }
 
 /** The entry for the registry of surfaces. */

@@ -1,6 +1,6 @@
 import type { MediaItem, PlayerState } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
-import { Playlist } from "../playlist.ts";
+import { Playlist } from "./playlist.ts";
 
 /** Beyond this position, in ms, "previous" restarts the current item. */
 const RESTART_MS = 3_000;

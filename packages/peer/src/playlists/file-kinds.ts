@@ -1,3 +1,12 @@
+/** URL prefix of room files. It is followed by the id of the room of the upload and the file name. */
+export const FILES_PATH = "/api/media/";
+
+/** The URL path of a room file, with its room id and its file name. */
+export const FILE_ADDRESS = /^\/api\/media\/([\w-]+)\/([\w-]+\.\w+)$/;
+
+/** Whether a text has the form of a room file's URL path. */
+export const isFileAddress = (text: string): boolean => FILE_ADDRESS.test(text);
+
 /** The kind of an uploaded file: playable media or a 3D scene. */
 export type FileKind = "audio" | "video" | "splat" | "glb";
 

@@ -1,5 +1,4 @@
-import { readFileKind } from "../../files/file-kinds.ts";
-import { FILES_PATH } from "../../files/room-files.ts";
+import { FILES_PATH, readFileKind } from "./file-kinds.ts";
 
 /** A playable source: a YouTube video id, or a file that browsers play natively. */
 export type MediaSource =

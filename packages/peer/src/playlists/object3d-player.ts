@@ -1,7 +1,6 @@
 import type { Camera, Object3DItem, Object3DState, Point } from "@sensocto/protocol";
-import { readFileKind } from "../../files/file-kinds.ts";
-import { FILES_PATH } from "../../files/room-files.ts";
-import { Playlist } from "../playlist.ts";
+import { FILES_PATH, readFileKind } from "./file-kinds.ts";
+import { Playlist } from "./playlist.ts";
 
 /** Maximum absolute value of a camera coordinate. */
 const MAX_COORDINATE = 1e6;
