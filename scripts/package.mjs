@@ -9,6 +9,7 @@ const DIST = path.join(ROOT, "dist");
 const RESOURCES = [
 	"apps/server/package.json",
 	"apps/web/dist",
+	"packages/iroh-wasm/built/iroh_bg.wasm",
 	"packages/simulator/recordings",
 	"packages/simulator/scenarios",
 ];
@@ -24,6 +25,8 @@ function build() {
 	run(platformNode(), ["scripts/compile.mjs"]);
 	for (const resource of RESOURCES)
 		cpSync(path.join(ROOT, resource), path.join(DIST, resource), { recursive: true });
+	const crates = readFileSync(path.join(ROOT, "packages/iroh-wasm/built/licenses.txt"), "utf8");
+	appendFileSync(path.join(DIST, "apps/web/dist/licenses.md"), `\n## ${crates}`);
 	for (const name of STYLES) {
 		const licence = readFileSync(path.join(ROOT, "node_modules", name, "LICENSE"), "utf8");
 		appendFileSync(path.join(DIST, "apps/web/dist/licenses.md"), `\n## ${name}\n\n${licence.trim()}\n`);
