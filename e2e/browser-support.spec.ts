@@ -8,7 +8,7 @@ import { expect, test } from "./fixtures/test.ts";
 const DIST = process.env.WEB_DIST ?? path.join(import.meta.dirname, "../apps/web/dist");
 
 /** Provided by apps/web/src/polyfills.ts. */
-const POLYFILLED = ["Map.groupBy", "hidePopover", "showPopover", "popover-open"];
+const POLYFILLED = ["Map.groupBy", "URL.parse", "hidePopover", "showPopover", "popover-open"];
 
 /** Used only after a feature test that the check cannot see, or by parts of three.js that the UI never starts. */
 const OPTIONAL = [

@@ -94,6 +94,8 @@ export default defineConfig({
 			"/lvn-auth": backend,
 			"/health": backend,
 			"/metrics": backend,
+			"/ping": backend,
+			"/relay": { target: backend, ws: true },
 			"/socket": { target: backend, ws: true },
 		},
 	},

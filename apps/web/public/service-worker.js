@@ -24,7 +24,7 @@ const PATIENCE_MS = 5_000;
 /** A phone's network can accept a connection and then deliver nothing. */
 async function fetchPage(request) {
 	// Other pages, such as a sign-in that takes long, must still get their own response.
-	const worksOffline = /^\/(practice(\/|$)|progress$|$)/.test(new URL(request.url).pathname);
+	const worksOffline = /^\/(practice(\/|$)|progress$|peer$|$)/.test(new URL(request.url).pathname);
 	if (!worksOffline || !(await findCached("/").catch(ignoreStorageError))) return fetch(request);
 	return Promise.race([fetch(request), new Promise((_, reject) => setTimeout(reject, PATIENCE_MS))]);
 }

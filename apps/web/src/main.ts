@@ -9,8 +9,10 @@ import { loadTranslations, setLanguage } from "./text/says.svelte.ts";
 
 setLanguage(language);
 // Safari can fail to import a module that has a top-level `await`.
-void Promise.allSettled([loadTranslations(), loadPolyfills()]).then(() => {
+void Promise.allSettled([loadTranslations(), loadPolyfills()]).then(async () => {
 	// browser-check.js removes this element in an unsupported browser.
 	const target = document.getElementById("app");
-	if (target !== null) mount(App, { target });
+	// A peer has no account and no socket, and a relay may have served its page.
+	const root = location.pathname === "/peer" ? (await import("./routes/peer/peer-page.svelte")).default : App;
+	if (target !== null) mount(root, { target });
 });

@@ -10,6 +10,14 @@ Map.groupBy ??= <K, T>(items: Iterable<T>, keyOf: (item: T, index: number) => K)
 	return groups;
 };
 
+URL.parse ??= (url: string | URL, base?: string | URL): URL | null => {
+	try {
+		return new URL(url, base);
+	} catch {
+		return null;
+	}
+};
+
 /** Loads the larger polyfills in the browsers that need them. */
 export async function loadPolyfills(): Promise<void> {
 	if ("popover" in HTMLElement.prototype) return;

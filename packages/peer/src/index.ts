@@ -1,4 +1,6 @@
 export { nodeIdOf } from "#ed25519";
+export type { ListedFile, PeerContent, PeerStatus } from "./browser/peer-view.ts";
+export type { PeerStorage } from "./browser/stored-copy.ts";
 export type { Topic, TopicListener } from "./mesh/topic.ts";
 export { type MeshOptions, TopicMesh } from "./mesh/topic-mesh.ts";
 export { FrameReader, frame } from "./network/frames.ts";
@@ -37,6 +39,7 @@ export { HeldTickets, MAX_SHOWN_TICKETS } from "./room/held-tickets.ts";
 export type { SyncState } from "./room/home-status.ts";
 export { LeaderLink } from "./room/leader-link.ts";
 export { LinkRateLimit } from "./room/link-rate-limit.ts";
+export { PEER_HOST_PATH, PEER_PAGE_PATH, type PeerHost, passOf, peerLink } from "./room/peer-link.ts";
 export {
 	type ListedPeer,
 	MAX_LISTED_PEERS,

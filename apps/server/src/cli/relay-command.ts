@@ -6,7 +6,7 @@ import { RelayServer } from "../storage/iroh/relay/relay-server.ts";
 const DEFAULT_PORT = 3_340;
 
 /**
- * `sensocto relay`: relays traffic between servers that cannot connect directly, until it is stopped. Returns the exit
+ * `sensocto relay`: relays traffic between nodes that cannot connect directly, until it is stopped. Returns the exit
  * code.
  */
 export async function relayCommand(args: readonly string[]): Promise<number> {
@@ -24,7 +24,9 @@ export async function relayCommand(args: readonly string[]): Promise<number> {
 	}
 	const token = process.env.IROH_RELAY_TOKEN || undefined;
 	const { sockets: maxClients } = connectionLimits(openFileLimit(), {});
-	const relay = new RelayServer({ clock: systemClock, token, maxClients });
+	// Other commands need not load the web framework.
+	const { relayPage } = await import("./relay-page.ts");
+	const relay = new RelayServer({ clock: systemClock, token, maxClients, serve: await relayPage() });
 	const boundPort = await relay.listen(values.host, port);
 	console.log(
 		`relay ready at http://${values.host}:${boundPort} for ${token === undefined ? "all clients; set IROH_RELAY_TOKEN to restrict access" : "clients with the token"}`,

@@ -25,3 +25,20 @@ export function reachesSamples(
 	const mayBeForCode = !hasIssuer && rights === "read" && lifetimeS <= CODE_TICKET_S;
 	return admitsGuests || !mayBeForCode;
 }
+
+/** A node at a relay in a permission check. */
+export interface RelayedNode {
+	/** The room of the node's pass, or undefined for a server, which has the relay's token. */
+	readonly roomId: string | undefined;
+	/** Whether the node's ticket is still valid, as far as the relay knows. */
+	isAdmitted(): boolean;
+}
+
+/**
+ * Whether a relay forwards datagrams between two nodes. A pass reaches the servers, which check the ticket themselves,
+ * and the other holders of its room.
+ */
+export function mayRelay(from: RelayedNode, to: RelayedNode): boolean {
+	if (from.roomId === undefined || to.roomId === undefined) return true;
+	return from.roomId === to.roomId && from.isAdmitted() && to.isAdmitted();
+}

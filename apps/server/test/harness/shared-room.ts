@@ -1,3 +1,4 @@
+import { SensoctoSocket } from "@sensocto/client";
 import type { Annotation, GossipView } from "@sensocto/protocol";
 import { waitUntil } from "@sensocto/testkit";
 import type { LoopbackNetwork } from "../../src/storage/iroh/testing/loopback-network.ts";
@@ -46,6 +47,39 @@ export class RoomCopy {
 			return ticket.bootstrap_peers[0].addrs.length > 0 && (web_url as string);
 		};
 		return waitUntil(issue, { what: "a ticket with an address" });
+	}
+
+	/** Issues a link for a browser. */
+	async peerLink(rights: "read" | "write" = "write"): Promise<string> {
+		await this.link(rights);
+		return (await this.api("GET", `/api/rooms/${this.id}/ticket?include_secret=${rights === "write"}`))
+			.peer_url;
+	}
+
+	/** Uploads a file, and adds it to a playlist. */
+	async addFile(
+		name: string,
+		body: Uint8Array<ArrayBuffer>,
+		surface = "media",
+	): Promise<{ hash: string; id: string }> {
+		const upload = await this.rig.server.request(`/api/rooms/${this.id}/files?name=${name}`, {
+			method: "POST",
+			body,
+		});
+		const { hash, url } = upload.body as { hash: string; url: string };
+		const { item } = (await this.ask(surface, { do: "add", url, title: name.split(".")[0] })) as {
+			item: { id: string };
+		};
+		return { hash, id: item.id };
+	}
+
+	/** Sends a request on the room's channel. */
+	async ask(surface: string, request: object): Promise<unknown> {
+		const socket = new SensoctoSocket(this.rig.url);
+		const channel = socket.channel(`room:${this.id}`, { live: true });
+		socket.connect();
+		await channel.join();
+		return channel.push(surface, request).finally(() => socket.close());
 	}
 
 	async join(ticket: string): Promise<void> {

@@ -14,11 +14,11 @@ const RESTART_MS = 3_000;
  * 3. "Next" on the last item stops playback. "Previous" on the first item restarts it.
  */
 export class MediaPlayer {
-	readonly #clock: Clock;
+	readonly #clock: Pick<Clock, "now">;
 	readonly #list: Playlist<MediaItem>;
 	#state: PlayerState;
 
-	constructor(clock: Clock, items: readonly MediaItem[] = [], itemId: string | null = null) {
+	constructor(clock: Pick<Clock, "now">, items: readonly MediaItem[] = [], itemId: string | null = null) {
 		this.#clock = clock;
 		this.#list = new Playlist(items);
 		const item = this.#list.find(itemId) ?? items[0];

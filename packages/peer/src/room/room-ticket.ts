@@ -28,7 +28,7 @@ export const encodeTicket = (ticket: RoomTicket): string => encodeJson(ticket);
  */
 export function readTicket(text: string): RoomTicket | undefined {
 	if (text.length > MAX_TICKET_LENGTH) return undefined;
-	const encoded = /[?&]ticket=([\w-]+)/.exec(text)?.[1] ?? text.trim();
+	const encoded = /[?&#]ticket=([\w-]+)/.exec(text)?.[1] ?? text.trim();
 	const { data: ticket } = roomTicketSchema.safeParse(decodeJson(encoded));
 	if (ticket === undefined || (ticket.rights === "write") !== (ticket.docs_secret !== undefined))
 		return undefined;

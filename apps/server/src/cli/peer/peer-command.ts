@@ -2,12 +2,12 @@ import { randomUUID } from "node:crypto";
 import { userInfo } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
-import { readTicket } from "@sensocto/peer";
+import { passOf, type RoomTicket, readTicket } from "@sensocto/peer";
 import { differences, type Json, type JsonMap, loadAutomerge, type Path, RoomDoc } from "@sensocto/room-doc";
 import { roomSettings } from "../../domain/rooms/room-settings.ts";
 import { ALL_FILES, listedFiles, readFileAddress, saveFile } from "./peer-files.ts";
 import { openPeerFolders } from "./peer-folder.ts";
-import { PeerNode, type PeerStatus } from "./peer-node.ts";
+import { PeerNode, type PeerRelay, type PeerStatus } from "./peer-node.ts";
 
 /** Polling interval, in ms. */
 const POLL_MS = 50;
@@ -77,7 +77,7 @@ export async function peerCommand(args: readonly string[]): Promise<number> {
 	await loadAutomerge();
 	const isFollowing = values.note === undefined && values.fetch.length === 0;
 	const folders = await openPeerFolders(ticket);
-	const node = new PeerNode(ticket, folders, maxFileMb.data * 1e6);
+	const node = new PeerNode(ticket, folders, maxFileMb.data * 1e6, relayOf(positionals[0]!, ticket));
 	await node.start();
 	try {
 		const isReady = await waitFor(() => (isFollowing ? node.isConnected : node.isCurrent));
@@ -101,6 +101,17 @@ export async function peerCommand(args: readonly string[]): Promise<number> {
 		await node.stop();
 		await folders.release();
 	}
+}
+
+/** Returns the relay for a link. The host of a link with a pass is a relay. */
+function relayOf(link: string, { relay_url }: RoomTicket): PeerRelay {
+	const pass = passOf(link);
+	const url = URL.parse(link);
+	if (pass !== undefined && url !== null) return { relays: [url.origin], relayToken: pass };
+	return {
+		relays: relay_url === undefined ? [] : [relay_url],
+		relayToken: process.env.IROH_RELAY_TOKEN || undefined,
+	};
 }
 
 /** Returns the reason why a peer that no node has responded to cannot continue, or undefined if it can. */

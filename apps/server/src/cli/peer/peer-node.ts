@@ -19,7 +19,7 @@ import type { Blob } from "../../storage/blobs/blob-files.ts";
 import { LISTS } from "../../storage/documents/list-changes.ts";
 import { spillFiles } from "../../storage/history/spill/spill-files.ts";
 import { bindAddresses } from "../../storage/iroh/bind-addresses.ts";
-import { IrohConnectionManager } from "../../storage/iroh/iroh-connection-manager.ts";
+import { IrohConnectionManager, type IrohOptions } from "../../storage/iroh/iroh-connection-manager.ts";
 import { PeerDocument } from "./peer-document.ts";
 import { PeerFileCopies } from "./peer-file-copies.ts";
 import { listedFiles } from "./peer-files.ts";
@@ -48,6 +48,9 @@ const log = {
  */
 export type PeerStatus = "home" | "stalled" | "refused" | "peers" | "alone";
 
+/** The relay that a peer uses, and its token or pass. */
+export type PeerRelay = Pick<IrohOptions, "relays" | "relayToken">;
+
 /** The Iroh node of `sensocto peer`. It exchanges a room's document and files with the home server and the other peers. */
 export class PeerNode {
 	readonly #ticket: RoomTicket;
@@ -66,7 +69,7 @@ export class PeerNode {
 	#upAt = Number.POSITIVE_INFINITY;
 
 	/** @param maxFileBytes Maximum total size of the files that {@link copyFiles} stores. */
-	constructor(ticket: RoomTicket, folders: PeerFolders, maxFileBytes: number) {
+	constructor(ticket: RoomTicket, folders: PeerFolders, maxFileBytes: number, relay: PeerRelay) {
 		this.#ticket = ticket;
 		this.#listFile = path.join(folders.node, "peer-list");
 		this.#copy = new PeerDocument(folders, ticket.rights === "read");
@@ -78,8 +81,7 @@ export class PeerNode {
 			isOn: true,
 			bind: bindAddresses("0.0.0.0", 0),
 			protocols: Object.values(PROTOCOLS),
-			relays: ticket.relay_url === undefined ? [] : [ticket.relay_url],
-			relayToken: process.env.IROH_RELAY_TOKEN || undefined,
+			...relay,
 		});
 		this.#connection.onUp(() => {
 			this.#upAt = systemClock.monotonic();

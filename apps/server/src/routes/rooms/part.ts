@@ -9,6 +9,7 @@ import { annotationRoutes } from "./annotation-routes.ts";
 import { attachedRecordingRoutes } from "./attached-recording-routes.ts";
 import { fileRoutes } from "./file-routes.ts";
 import { memberRoutes } from "./member-routes.ts";
+import { peerHostRoutes } from "./peer-host-routes.ts";
 import { planRoutes } from "./plan-routes.ts";
 import { practiceRoutes } from "./practice-routes.ts";
 import { invitationRoutes, roomRoutes } from "./room-routes.ts";
@@ -36,6 +37,7 @@ export function roomRoutesPart({ clock, config, parts, retries }: Base, server: 
 	const { inbox, participants, sessions } = server.sessions;
 	const { ownership, idResolver } = server.sensorIndex;
 	const audit = server.audit.log;
+	const { peerLinks } = server.iroh;
 	const ticketContext = {
 		admitsGuests: config.settings.GUESTS !== "off",
 		authenticator: server.accounts.authenticator,
@@ -45,6 +47,7 @@ export function roomRoutesPart({ clock, config, parts, retries }: Base, server: 
 		store,
 		views,
 		waiting,
+		peerLinks,
 		others: remoteRooms,
 		rights: documents.rights,
 		now: () => clock.now(),
@@ -52,6 +55,7 @@ export function roomRoutesPart({ clock, config, parts, retries }: Base, server: 
 	};
 	return parts.make({
 		openRoutes: async (app) => {
+			if (peerLinks !== undefined) peerHostRoutes(app, clock, peerLinks.relayUrl);
 			await invitationRoutes(app, { guard, store });
 			await routesOnOwner(app, IROH_CLAIM, (own) => openTicketRoutes(own, ticketContext));
 		},

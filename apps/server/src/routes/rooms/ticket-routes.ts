@@ -21,6 +21,7 @@ import { mustWait } from "../../policy/rooms.ts";
 import { CODE_TICKET_S } from "../../policy/tickets.ts";
 import type { DocumentRights, TicketRequest } from "../../storage/documents/tickets/document-rights.ts";
 import type { TicketIssuer } from "../../storage/documents/tickets/ticket-issuers.ts";
+import type { PeerLinks } from "../../storage/iroh/relay/peer-links.ts";
 import type { RoomRoutesContext } from "./room-routes.ts";
 import { codeText, roomParams } from "./room-routes.ts";
 
@@ -29,6 +30,8 @@ interface TicketRoutesContext extends Omit<RoomRoutesContext, "rows" | "sharing"
 	readonly authenticator: Pick<Authenticator, "request">;
 	readonly now: () => number;
 	readonly others: RemoteRooms;
+	/** Undefined if this server has no relay. */
+	readonly peerLinks: PeerLinks | undefined;
 	/** Public base URL of this server. If undefined, it is derived from the request. */
 	readonly publicUrl: string | undefined;
 	readonly rights: DocumentRights;
@@ -57,6 +60,10 @@ const given = z.object({
 	web_url: z
 		.string()
 		.describe("Opens the room on this server. Pasting it on another server joins the room from there."),
+	peer_url: z
+		.string()
+		.nullable()
+		.describe("Opens the room in a browser as a peer, without an account. Null if no relay admits browsers."),
 });
 
 const ticketText = z.object({
@@ -73,7 +80,7 @@ function addOkToErrors(app: TypedApp): void {
 }
 
 async function give(
-	{ publicUrl, rights }: Pick<TicketRoutesContext, "publicUrl" | "rights">,
+	{ peerLinks, publicUrl, rights }: Pick<TicketRoutesContext, "peerLinks" | "publicUrl" | "rights">,
 	{ host, protocol }: FastifyRequest,
 	room: Room,
 	wanted: TicketRequest,
@@ -88,12 +95,14 @@ async function give(
 		throw new SensoctoError("has_waiting_room");
 	}
 	const encoded = encodeTicket(ticket);
+	const origin = publicUrl ?? `${protocol}://${host}`;
 	return {
 		ok: true,
 		ticket,
 		encoded,
 		deep_link: `sensocto://room?ticket=${encoded}`,
-		web_url: `${publicUrl ?? `${protocol}://${host}`}/rooms/join?ticket=${encoded}`,
+		web_url: `${origin}/rooms/join?ticket=${encoded}`,
+		peer_url: (await peerLinks?.create(ticket, origin)) ?? null,
 	};
 }
 

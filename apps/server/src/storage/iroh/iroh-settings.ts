@@ -25,7 +25,7 @@ export const irohSettings = {
 			error: "expected URLs: https://…",
 		})
 		.describe(
-			"Comma-separated URLs of relays for peers that cannot connect directly. `sensocto relay` runs one. Default: none; public relays are not contacted.",
+			"Comma-separated URLs of relays for peers that cannot connect directly. `sensocto relay` runs one. Default: the server itself; public relays are not contacted.",
 		),
 	IROH_RELAY_TOKEN: z
 		.string()

@@ -1,3 +1,4 @@
+import { createHmac } from "node:crypto";
 import path from "node:path";
 import { type MeshOptions, PROTOCOLS, readPeerAddress, TopicMesh } from "@sensocto/peer";
 import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
@@ -6,11 +7,15 @@ import { type Base, worker } from "../../part.ts";
 import { bindAddresses } from "./bind-addresses.ts";
 import { IrohConnectionManager } from "./iroh-connection-manager.ts";
 import { irohStats } from "./iroh-stats.ts";
+import { OwnRelay } from "./relay/own-relay.ts";
+import { PeerLinks } from "./relay/peer-links.ts";
 
 /** Dependencies that become available only after the room documents do. */
 export interface IrohDependencies {
 	readonly cluster: ClusterPart;
 	readonly admits: MeshOptions["admits"];
+	/** Whether a node is in a room of this server with a valid ticket. */
+	readonly isAdmitted: (roomId: string, peer: string) => boolean;
 	readonly proofFor: Required<MeshOptions>["proof"];
 }
 
@@ -20,19 +25,33 @@ export const IROH_CLAIM = "iroh";
 /** Direct connections to other servers and API clients, and the topics shared with them. */
 export function irohPart(
 	{ clock, config, log, parts, random }: Base,
-	{ admits, cluster, proofFor }: IrohDependencies,
+	{ admits, cluster, isAdmitted, proofFor }: IrohDependencies,
 ) {
 	const { IROH, IROH_PEERS: peers, IROH_PORT, IROH_RELAY_TOKEN, IROH_RELAYS: relays } = config.settings;
 	const isOn = IROH === undefined ? peers.length + relays.length > 0 : IROH === "on";
-	const connection = new IrohConnectionManager({
+	// In a cluster, a browser could connect to another node than the one that runs Iroh.
+	const hasOwnRelay = isOn && relays.length === 0 && cluster.node === undefined;
+	/** The own relay's token derives from the node's key, so that passes last as long as their tickets. */
+	const token = (): string | undefined =>
+		hasOwnRelay
+			? createHmac("sha256", connection.identity.secretKey).update("relay").digest("hex")
+			: IROH_RELAY_TOKEN;
+	const ownRelay = new OwnRelay({ clock, isAdmitted, token });
+	const hasRelay = hasOwnRelay || (isOn && relays.length > 0);
+	const peerLinks = hasRelay ? new PeerLinks(relays[0], token) : undefined;
+	const connection: IrohConnectionManager = new IrohConnectionManager({
 		clock,
 		log,
 		isOn,
 		folder: path.join(config.dataDir, "iroh"),
 		bind: bindAddresses(config.host, IROH_PORT),
 		protocols: Object.values(PROTOCOLS),
-		relays,
-		relayToken: IROH_RELAY_TOKEN,
+		get relays() {
+			return hasOwnRelay ? [ownRelay.localUrl] : relays;
+		},
+		get relayToken() {
+			return token();
+		},
 	});
 	const mesh = new TopicMesh({ clock, log, random, network: connection, admits, proof: proofFor });
 	for (const peer of peers) mesh.dial(peer);
@@ -45,16 +64,18 @@ export function irohPart(
 		{
 			workers: [
 				...(cluster.node === undefined ? [] : [worker("IrohIdentity", () => identity)]),
+				...(hasOwnRelay ? [worker("OwnRelay", () => ownRelay)] : []),
 				...(isOn ? cluster.singleton(IROH_CLAIM, [node]) : [node]),
 				worker("TopicMesh", () => mesh),
 			],
+			...(hasOwnRelay && { upgrades: { "/relay": ownRelay.upgrade } }),
 			metrics: (telemetry) => irohMetrics(telemetry, connection, mesh),
 			statistics: {
 				title: "Direct connections",
 				read: () => irohStats(connection, mesh, { now: clock.now(), peers: peers.length }),
 			},
 		},
-		{ connection, mesh, servers },
+		{ connection, mesh, peerLinks, servers },
 	);
 }
 

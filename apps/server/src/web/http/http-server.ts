@@ -4,8 +4,6 @@ import { existsSync } from "node:fs";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { createServer, type Server } from "node:net";
 import path from "node:path";
-import helmet from "@fastify/helmet";
-import fastifyStatic from "@fastify/static";
 import { LIMITS } from "@sensocto/protocol";
 import type { Worker } from "@sensocto/supervision";
 import Fastify, { LogController } from "fastify";
@@ -20,6 +18,7 @@ import { checkJsonSize } from "./json-size.ts";
 import type { OpenRequests } from "./open-requests.ts";
 import { type HttpContext, registerRoutes } from "./register-routes.ts";
 import { checkDeclarations } from "./route-declarations.ts";
+import { addSecurityHeaders, serveWebFiles } from "./web-files.ts";
 
 /** Options of {@link HttpServer}. */
 export interface HttpServerOptions {
@@ -27,6 +26,8 @@ export interface HttpServerOptions {
 	readonly port: number;
 	/** Folder of the built web UI. */
 	readonly webDist: string;
+	/** URL of an Iroh relay on another host, to which pages may connect. */
+	readonly relay?: string | undefined;
 	/** Proxies whose forwarding headers are trusted. */
 	readonly trustedProxies: readonly string[];
 	readonly log: Logger;
@@ -38,22 +39,6 @@ export interface HttpServerOptions {
 
 /** Maximum number of connections that the kernel queues, for example during a reload. */
 const BACKLOG = 4_096;
-
-const CONTENT_SECURITY_POLICY = {
-	"default-src": ["'self'"],
-	"img-src": ["'self'", "data:", "blob:"],
-	// 3D scenes are parsed by WebAssembly, in workers that the library creates from blob URLs.
-	"script-src": ["'self'", "'wasm-unsafe-eval'"],
-	"worker-src": ["'self'", "blob:"],
-	"connect-src": ["'self'", "data:"],
-	// Room media comes from this origin, or from another one once a user has requested it.
-	"media-src": ["'self'", "blob:", "https:"],
-	"frame-src": ["'self'", "https://www.youtube-nocookie.com"],
-	"object-src": ["'none'"],
-	"frame-ancestors": ["'self'"],
-	"base-uri": ["'self'"],
-	"form-action": ["'self'"],
-};
 
 /** The HTTP side of the endpoint: REST, OpenAPI, health, metrics and the web UI. */
 export class HttpServer implements Worker {
@@ -107,11 +92,7 @@ export class HttpServer implements Worker {
 			const isFallback = request.is404 || request.routeOptions.url === "/*";
 			if (!(isFallback && isPage(request))) checkText(request.raw);
 		});
-		await app.register(helmet, {
-			contentSecurityPolicy: { useDefaults: false, directives: CONTENT_SECURITY_POLICY },
-			referrerPolicy: { policy: "strict-origin-when-cross-origin" },
-			strictTransportSecurity: false,
-		});
+		await addSecurityHeaders(app, this.#options.relay);
 		this.#context.forwarder.install(app);
 		await describeApi(app);
 		await app.register(async (routes) => registerRoutes(routes, this.#context, listRoutes));
@@ -154,16 +135,7 @@ export class HttpServer implements Worker {
 	async #serveUi(app: TypedApp): Promise<void> {
 		const { webDist } = this.#options;
 		const built = existsSync(path.join(webDist, "index.html"));
-		if (built) {
-			await app.register(fastifyStatic, {
-				root: webDist,
-				preCompressed: true,
-				setHeaders: (response, file) => {
-					const immutable = file.includes(`${path.sep}assets${path.sep}`);
-					response.header("cache-control", immutable ? "public, max-age=31536000, immutable" : "no-cache");
-				},
-			});
-		}
+		if (built) await serveWebFiles(app, webDist);
 		app.setNotFoundHandler(async (request, reply) => {
 			const isAsset = request.method === "GET" && request.url.startsWith("/assets/");
 			if (isAsset && (await this.#context.forwarder.forwardAsset(request, reply))) return reply;

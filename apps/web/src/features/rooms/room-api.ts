@@ -45,6 +45,7 @@ type Ticket = ResponseBody<typeof roomTicketSchema>;
 interface IssuedTicket {
 	readonly ticket: Ticket;
 	readonly web_url: string;
+	readonly peer_url: string | null;
 }
 
 /** The result of verifying a ticket. */

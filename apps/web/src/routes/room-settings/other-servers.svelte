@@ -14,14 +14,16 @@ const work = new Attempt();
 let guests = $state(0);
 let link = $state("");
 let isLoopback = $state(false);
-let isCopied = $state(false);
+let peerLink = $state<string | null>(null);
+let copied = $state("");
 let note = $state("");
 
 const make = (canWrite: boolean) =>
 	work.run(async () => {
-		const { ticket, web_url } = await roomApi.ticket(id, canWrite);
+		const { peer_url, ticket, web_url } = await roomApi.ticket(id, canWrite);
 		link = web_url;
-		isCopied = false;
+		peerLink = peer_url;
+		copied = "";
 		note = canWrite
 			? "With this link, people on another server join as members: they can add annotations and control playback."
 			: "With this link, people on another server join as viewers: they see annotations and playback but cannot change anything.";
@@ -43,10 +45,10 @@ $effect(() =>
 );
 /** Maximum capacity of a QR code, in characters (ISO/IEC 18004). */
 const MAX_QR_LENGTH = 2_953;
-const copy = (button: HTMLElement) =>
+const copy = (text: string, button: HTMLElement) =>
 	work.run(async () => {
-		await copyText(link, button);
-		isCopied = true;
+		await copyText(text, button);
+		copied = text;
 	});
 </script>
 
@@ -82,10 +84,21 @@ const copy = (button: HTMLElement) =>
 	{#if link}
 		<div class="flex flex-wrap items-end gap-2">
 			<label>Link <input class="input w-full" readonly value={link} data-testid="server-link"></label>
-			<button type="button" class="btn btn-primary" onclick={(event) => copy(event.currentTarget)}>
-				{isCopied ? "Copied" : "Copy link"}
+			<button type="button" class="btn btn-primary" onclick={(event) => copy(link, event.currentTarget)}>
+				{copied === link ? "Copied" : "Copy link"}
 			</button>
 		</div>
+		{#if peerLink}
+			<div class="flex flex-wrap items-end gap-2">
+				<label
+					><span>Link for a browser, without an account</span>
+					<input class="input w-full" readonly value={peerLink} data-testid="peer-link"></label
+				>
+				<button type="button" class="btn" onclick={(event) => copy(peerLink ?? "", event.currentTarget)}>
+					{copied === peerLink ? "Copied" : "Copy browser link"}
+				</button>
+			</div>
+		{/if}
 		{#if isLoopback}
 			<p>
 				This link only works on this machine. Start the server with <code>IROH=on</code> and

@@ -158,7 +158,10 @@ export class PeerRoster {
 		this.#waiting.clear();
 	}
 
-	/** Returns the peers to list, ordered by id. A full list prefers connected peers, then those with write access. */
+	/**
+	 * Returns the peers to list, ordered by id. A full list prefers peers with an address, which a browser lacks, then
+	 * connected peers, then those with write access.
+	 */
 	#peers({ peers }: StoredRoster): AdmittedPeer[] {
 		const { clock, mayList } = this.#context;
 		const now = clock.now();
@@ -168,6 +171,7 @@ export class PeerRoster {
 			Number(b.rights === "write") - Number(a.rights === "write") || b.seen_at - a.seen_at;
 		return [...present.sort(writersFirst), ...absent.sort(writersFirst)]
 			.filter((peer) => now - peer.seen_at < PEER_LIST_S * 1_000 && !isExpired(peer, now) && mayList(peer))
+			.sort((a, b) => Number(b.addrs.length > 0) - Number(a.addrs.length > 0))
 			.slice(0, MAX_LISTED_PEERS)
 			.sort((a, b) => (a.node_id < b.node_id ? -1 : 1));
 	}

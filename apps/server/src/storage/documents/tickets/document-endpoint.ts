@@ -76,7 +76,7 @@ export class DocumentEndpoint implements TopicListener {
 
 	/** Ids of the admitted nodes. */
 	get visitors(): string[] {
-		return [...this.#admitted.keys()].filter((peer) => this.#isAdmitted(peer));
+		return [...this.#admitted.keys()].filter((peer) => this.isAdmitted(peer));
 	}
 
 	/** Ids of the admitted nodes with write access. */
@@ -108,9 +108,9 @@ export class DocumentEndpoint implements TopicListener {
 		if (!isDirect) return;
 		const content = Buffer.from(payload.subarray(1));
 		if (payload[0] === PEER_MESSAGE.ticket) this.#admit(peer, content.toString());
-		else if (payload[0] === PEER_MESSAGE.frame && this.#isAdmitted(peer))
+		else if (payload[0] === PEER_MESSAGE.frame && this.isAdmitted(peer))
 			this.#call({ kind: "receive", link: peer, frame: content.toString("base64") });
-		else if (payload[0] === PEER_MESSAGE.addresses && this.#isAdmitted(peer))
+		else if (payload[0] === PEER_MESSAGE.addresses && this.isAdmitted(peer))
 			this.#roster.enter(peer, this.#admitted.get(peer)!, readAddresses(content.toString()));
 	}
 
@@ -146,7 +146,7 @@ export class DocumentEndpoint implements TopicListener {
 
 	#onMessage(message: DocumentMessage): void {
 		if (message.kind === "roots") this.#roster.setRoots(message.roots);
-		if (message.kind === "frame" && this.#isAdmitted(message.link))
+		if (message.kind === "frame" && this.isAdmitted(message.link))
 			this.#topic.sendTo(message.link, peerMessage(PEER_MESSAGE.frame, Buffer.from(message.frame, "base64")));
 		if (message.kind !== "ended") return;
 		// A node that is removed here resends its ticket when it notices that it no longer receives frames.
@@ -154,7 +154,7 @@ export class DocumentEndpoint implements TopicListener {
 		else this.#admitted.delete(message.link);
 	}
 
-	#isAdmitted(peer: string): boolean {
+	isAdmitted(peer: string): boolean {
 		const ticket = this.#admitted.get(peer);
 		if (ticket !== undefined && this.#context.holds(ticket)) return true;
 		this.left(peer);

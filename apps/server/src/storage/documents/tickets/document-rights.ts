@@ -222,6 +222,11 @@ export class DocumentRights implements Worker {
 		return this.#endpoints.get(roomId)?.endpoint.visitors ?? [];
 	}
 
+	/** Whether a node is one of a room's {@link visitors}. */
+	isAdmitted(roomId: string, peer: string): boolean {
+		return this.#endpoints.get(roomId)?.endpoint.isAdmitted(peer) ?? false;
+	}
+
 	/** Returns the ids of the {@link visitors} with write access. */
 	writers(roomId: string): string[] {
 		return this.#endpoints.get(roomId)?.endpoint.writers ?? [];

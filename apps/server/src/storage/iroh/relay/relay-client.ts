@@ -2,6 +2,7 @@ import { createPublicKey, verify } from "node:crypto";
 import { blake3 } from "@noble/hashes/blake3.js";
 import type { WebSocket } from "ws";
 import { CHALLENGE_CONTEXT, KEY_BYTES, PROOF_BYTES, RELAY_FRAME } from "./relay-frames.ts";
+import type { RelayPass } from "./relay-passes.ts";
 
 /** DER prefix of a 32-byte Ed25519 public key (RFC 8410). */
 const PUBLIC_KEY = Buffer.from("302a300506032b6570032100", "hex");
@@ -10,6 +11,8 @@ const MAX_WAITING_BYTES = 1_048_576;
 
 /** An endpoint that is connected to the relay. */
 export class RelayClient {
+	/** Undefined for a client that needs none. */
+	readonly pass: RelayPass | undefined;
 	readonly #socket: WebSocket;
 	readonly #challenge: Uint8Array;
 	#id: string | undefined;
@@ -17,7 +20,8 @@ export class RelayClient {
 	#isAlive = true;
 
 	/** @param challenge 16 random bytes that the client must sign to prove that it owns its key */
-	constructor(socket: WebSocket, challenge: Uint8Array) {
+	constructor(socket: WebSocket, challenge: Uint8Array, pass: RelayPass | undefined) {
+		this.pass = pass;
 		this.#socket = socket;
 		this.#challenge = challenge;
 		this.send(RELAY_FRAME.challenge, challenge);
@@ -68,8 +72,7 @@ export class RelayClient {
 		if (this.#id !== undefined) this.send(RELAY_FRAME.ping, Buffer.alloc(8));
 	}
 
-	/** Closes this connection because the same node has opened another. */
-	replace(): void {
+	close(): void {
 		this.#socket.close();
 	}
 

@@ -3,9 +3,10 @@ import { once } from "node:events";
 import { blake3 } from "@noble/hashes/blake3.js";
 import { FakeClock } from "@sensocto/testkit";
 import fc from "fast-check";
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { WebSocket } from "ws";
 import { CHALLENGE_CONTEXT, RELAY_FRAME, RELAY_VERSIONS } from "./relay-frames.ts";
+import { RelayPasses } from "./relay-passes.ts";
 import { RelayServer } from "./relay-server.ts";
 
 const TOKEN = "for these nodes";
@@ -121,4 +122,75 @@ it("keeps working whatever a client sends", async () => {
 		),
 		{ numRuns: 100 },
 	);
+});
+
+describe("a pass", () => {
+	const passes = new RelayPasses(TOKEN);
+	const revoked = new Set<string>();
+	const passFor = (room_id: string, seconds = 10) =>
+		passes.sign({ room_id, expires_at: Math.floor(clock.now() / 1_000) + seconds });
+	const browser = (pass: string) =>
+		new TestClient({ path: `/relay?token=${encodeURIComponent(pass)}`, token: "" });
+	const refusal = async (client: TestClient) => ((await once(client.socket, "error"))[0] as Error).message;
+
+	beforeEach(async () => {
+		await relay.close();
+		relay = new RelayServer({
+			clock,
+			token: TOKEN,
+			maxClients: 10,
+			isAdmitted: (_room, id) => !revoked.has(id),
+		});
+		port = await relay.listen("127.0.0.1", 0);
+	});
+
+	it("reaches only servers and the admitted holders of its room", async () => {
+		const clients = {
+			server: new TestClient(),
+			browser: browser(passFor("a")),
+			terminal: new TestClient({ token: passFor("a") }),
+			revoked: browser(passFor("a")),
+			stranger: browser(passFor("b")),
+		};
+		revoked.add(clients.revoked.id.toString("hex"));
+		const all = Object.entries(clients);
+		for (const [, client] of all) await client.prove();
+		const senders = Object.fromEntries(all.map(([name]) => [name, [] as string[]]));
+		for (const [name, from] of all)
+			for (const [, to] of all) if (to !== from) from.send(RELAY_FRAME.datagram, to.id, Buffer.from(name));
+		// The first round of pongs follows all datagrams that were sent, and the second all that were forwarded.
+		for (const [name, client] of [...all, ...all]) {
+			client.send(RELAY_FRAME.ping, Buffer.alloc(8));
+			for (let frame = await client.next(); frame[0] !== RELAY_FRAME.pong; frame = await client.next())
+				senders[name]!.push(frame.toString("utf8", 33));
+			senders[name]!.sort();
+		}
+		expect(senders).toEqual({
+			server: ["browser", "revoked", "stranger", "terminal"],
+			browser: ["server", "terminal"],
+			terminal: ["browser", "server"],
+			revoked: ["server"],
+			stranger: ["server"],
+		});
+	});
+
+	it("is refused if it is altered or has expired, and the token is no pass", async () => {
+		for (const text of ["", TOKEN, passFor("a", 0), `9${passFor("a")}`, passFor("a").replace(".a.", ".b.")])
+			expect(await refusal(browser(text))).toMatch(/401/);
+	});
+
+	it("ends its connection when it expires", async () => {
+		const client = browser(passFor("a"));
+		await client.prove();
+		const closed = once(client.socket, "close");
+		await clock.advance(15_000);
+		await closed;
+		await expect.poll(() => relay.size).toBe(0);
+	});
+
+	it("leaves connections for servers", async () => {
+		for (let count = 0; count < 5; count++) await browser(passFor("a")).prove();
+		expect(await refusal(browser(passFor("b")))).toMatch(/503/);
+		expect(await new TestClient().prove()).toBe(RELAY_FRAME.confirmed);
+	});
 });

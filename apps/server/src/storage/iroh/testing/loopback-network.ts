@@ -41,9 +41,9 @@ export class LoopbackNetwork {
 	readonly #keeper: ChildProcess;
 	readonly #forwarders: {
 		readonly listener: Server;
-		readonly inside: ChildProcess;
 		readonly folder: string;
 	}[] = [];
+	readonly #pipes: ChildProcess[] = [];
 	/** The routing rules of the current partition. */
 	readonly #rules: { readonly family: Family; readonly priority: number }[] = [];
 
@@ -107,18 +107,15 @@ export class LoopbackNetwork {
 		if (status !== 0) throw new Error(`ip ${family} ${command}: ${stderr}`);
 	}
 
-	/** Forwards a port from outside to the same port inside the namespace, through a Unix socket. */
-	async forward(port: number): Promise<void> {
+	/**
+	 * Forwards a port from outside to the same port inside the namespace, through a Unix socket.
+	 * @param from Another namespace that gets the port too.
+	 */
+	async forward(port: number, from?: LoopbackNetwork): Promise<void> {
 		const folder = mkdtempSync(path.join(tmpdir(), "sensocto-forward-"));
 		const socket = path.join(folder, "socket");
-		const program = `require("net").createServer((a) => {
-			const b = require("net").connect(${port}, "127.0.0.1");
-			for (const [from, to] of [[a, b], [b, a]]) from.on("error", () => {}).on("close", () => to.destroy()).pipe(to);
-		}).listen(${JSON.stringify(socket)}, () => console.log("up"))`;
-		const inside = spawn(...this.command(process.execPath, "-e", program), {
-			stdio: ["ignore", "pipe", "inherit"],
-		});
-		await once(inside.stdout, "data");
+		await this.#pipe({ path: socket }, { host: "127.0.0.1", port });
+		if (from !== undefined) await from.#pipe({ host: "127.0.0.1", port }, { path: socket });
 		const listener = createServer((outer) => {
 			const inner = connect(socket);
 			inner.on("error", () => {}).on("close", () => outer.destroy());
@@ -126,14 +123,28 @@ export class LoopbackNetwork {
 			outer.pipe(inner).pipe(outer);
 		});
 		await once(listener.listen(port, "127.0.0.1"), "listening");
-		this.#forwarders.push({ listener, inside, folder });
+		this.#forwarders.push({ listener, folder });
+	}
+
+	async #pipe(listen: object, target: object): Promise<void> {
+		const program = `require("net").createServer({ noDelay: true }, (a) => {
+			const b = require("net").connect(${JSON.stringify(target)}).setNoDelay();
+			for (const [from, to] of [[a, b], [b, a]]) from.on("error", () => {}).on("close", () => to.destroy()).pipe(to);
+		}).listen(${JSON.stringify(listen)}, () => console.log("up"))`;
+		const inside = spawn(...this.command(process.execPath, "-e", program), {
+			stdio: ["ignore", "pipe", "inherit"],
+		});
+		this.#pipes.push(inside);
+		await once(inside.stdout, "data");
 	}
 
 	async close(): Promise<void> {
-		for (const { listener, folder, inside } of this.#forwarders) {
-			listener.close();
+		for (const inside of this.#pipes) {
 			inside.kill();
 			await once(inside, "close");
+		}
+		for (const { listener, folder } of this.#forwarders) {
+			listener.close();
 			rmSync(folder, { recursive: true });
 		}
 		this.#keeper.stdin?.end();

@@ -14,9 +14,21 @@ export interface Surface {
 	readonly setting?: { readonly field: keyof RoomView & `${string}_enabled`; readonly label: string };
 }
 
+/** The means of a browser that is a peer of a room. It cannot upload, take control or fetch a file by its URL. */
+export interface PeerAccess {
+	readonly id: string;
+	readonly download: (source: string) => Promise<Blob>;
+}
+
+/** The room of a playlist, as a member or a peer has it. */
+export interface PlaylistRoom extends Pick<RoomSession, "ask" | "mayWrite" | "surface"> {
+	readonly room?: Pick<RoomView, "id"> | undefined;
+	readonly peer?: PeerAccess;
+}
+
 /** Props of a surface's panel. During a session, the stage hides the panel's elements that have `data-tools`. */
-export interface SurfaceProps {
-	live: RoomSession;
+export interface SurfaceProps<Room = RoomSession> {
+	live: Room;
 	/** Whether the user may take control from the current holder immediately. */
 	mayForce: boolean;
 	clock: RoomClock;

@@ -1,5 +1,4 @@
 <script lang="ts">
-import { avatarText } from "../../../charts/series-color.ts";
 import { findLens } from "../../../lenses/registry.ts";
 import { person as self } from "../../../stores/account/me.svelte.ts";
 import { router } from "../../../stores/navigation/router.svelte.ts";
@@ -11,6 +10,7 @@ import type { RoomSession } from "../room-session.svelte.ts";
 import { findSurface } from "../surfaces/registry.ts";
 import LeaveRoom from "./leave-room.svelte";
 import OwnSharing from "./own-sharing.svelte";
+import PersonRow from "./person-row.svelte";
 
 /** `showsViews` adds a link to what each person is viewing. */
 const { live, showsViews = true }: { live: RoomSession; showsViews?: boolean } = $props();
@@ -55,32 +55,18 @@ function hrefOf(panel: string | null): string {
 	<ul>
 		{#each people as { id, name, panel, role, server, sessions } (id)}
 			{@const look = lookOf(panel, server)}
-			<li class="hstack touch-target gap-2.5" data-testid="person-here">
-				<span
-					class="avatar grid size-7.5 flex-none place-items-center rounded-full text-sm font-heading text-(--series-ink)"
-					style:background="var({live.colorOf(id)})"
-					aria-hidden="true"
-				>
-					{avatarText(name)}
-				</span>
-				<span class="min-w-0 flex-1 wrap-anywhere">
-					{name}{id === self.me?.id ? word(" (you)") : ""}
-					<small class="block text-muted">
-						{[
-							word(ROLES[role ?? ""] ?? ""),
-							server === undefined ? "" : `on ${server}`,
-							sessions > 1 ? `${sessions} devices` : "",
-						]
-							.filter(Boolean)
-							.join(" · ")}
-					</small>
-				</span>
+			{@const details = [
+				word(ROLES[role ?? ""] ?? ""),
+				server === undefined ? "" : `on ${server}`,
+				sessions > 1 ? `${sessions} devices` : "",
+			]}
+			<PersonRow {name} {details} color={live.colorOf(id)} isSelf={id === self.me?.id}>
 				{#if showsViews && id !== self.me?.id && look !== ""}
 					<a class="hstack touch-target text-right text-link" href={hrefOf(panel)} title="Go to their view">
 						{look}
 					</a>
 				{/if}
-			</li>
+			</PersonRow>
 		{/each}
 	</ul>
 	{#if live.isLobby && live.takesPart}

@@ -12,12 +12,13 @@ import { isIos } from "../../../../ui/is-ios.ts";
 import JoinPrompt from "../join-prompt.svelte";
 import PlaylistCard from "../playlist/playlist-card.svelte";
 import { SharedPlaylist } from "../playlist/shared-playlist.svelte.ts";
-import type { SurfaceProps } from "../surface.ts";
+import type { PlaylistRoom, SurfaceProps } from "../surface.ts";
 import { expectedPosition, isOverdue } from "./follower.ts";
 import MediaScreen from "./media-screen.svelte";
+import PlayableSource from "./playable-source.svelte";
 import type { RoomEvents } from "./player.ts";
 
-const { live, mayForce, clock, now }: SurfaceProps = $props();
+const { live, mayForce, clock, now }: SurfaceProps<PlaylistRoom> = $props();
 
 const playlist = new SharedPlaylist<SharedMedia>(() => live, "media");
 const { act, ask } = playlist;
@@ -76,7 +77,7 @@ function join(): void {
 function joinFromPrompt(): void {
 	join();
 	// Music plays in the background, so the user can stay with the signals.
-	if (shown?.kind !== "audio") router.setQuery({ panel: "media" });
+	if (shown?.kind !== "audio" && !live.peer) router.setQuery({ panel: "media" });
 }
 
 function observeJoinButton(button: HTMLElement): () => void {
@@ -124,16 +125,22 @@ const eventsOf = (id: string): RoomEvents => ({
 		{/if}
 		{#if hasJoined}
 			{#key shown.id}
-				<MediaScreen
-					item={shown}
-					state={player}
-					{clock}
-					{volume}
-					{isMuted}
-					{isSolo}
-					roomEvents={eventsOf(shown.id)}
-					onDrift={(ms) => (drift = ms)}
-				/>
+				<PlayableSource source={shown.source} download={live.peer?.download}>
+					{#snippet children(
+						source,
+					)}
+						<MediaScreen
+							item={{ ...shown, source }}
+							state={player}
+							{clock}
+							{volume}
+							{isMuted}
+							{isSolo}
+							roomEvents={eventsOf(shown.id)}
+							onDrift={(ms) => (drift = ms)}
+						/>
+					{/snippet}
+				</PlayableSource>
 			{/key}
 		{:else}
 			<button type="button" class="come" data-testid="watch" onclick={join} {@attach observeJoinButton}>

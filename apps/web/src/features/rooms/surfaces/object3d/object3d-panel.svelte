@@ -3,10 +3,10 @@ import type { Camera, SharedObject3D } from "@sensocto/protocol";
 import { throttleLatest } from "../../throttle-latest.ts";
 import PlaylistCard from "../playlist/playlist-card.svelte";
 import { SharedPlaylist } from "../playlist/shared-playlist.svelte.ts";
-import type { SurfaceProps } from "../surface.ts";
+import type { PlaylistRoom, SurfaceProps } from "../surface.ts";
 import SceneScreen from "./scene-screen.svelte";
 
-const { live, mayForce, now }: SurfaceProps = $props();
+const { live, mayForce, now }: SurfaceProps<PlaylistRoom> = $props();
 
 /** Interval for sending camera changes, in ms. */
 const SEND_INTERVAL_MS = 200;
@@ -37,6 +37,7 @@ const looks = throttleLatest(SEND_INTERVAL_MS, (camera: Camera) => void playlist
 				camera={playlist.shared?.player.camera ?? null}
 				hasControl={playlist.hasControl}
 				isMine={playlist.isMine}
+				download={live.peer?.download}
 				turned={looks.put}
 			/>
 		{/key}

@@ -6,6 +6,8 @@ export interface SceneLoading {
 	/** Called with the download progress, from 0 to 1. */
 	readonly onProgress: (part: number) => void;
 	readonly signal: AbortSignal;
+	/** Replaces the HTTP request in a browser that is a peer. */
+	readonly download?: ((source: string) => Promise<Blob>) | undefined;
 }
 
 /**
@@ -14,8 +16,9 @@ export interface SceneLoading {
  */
 export async function readSceneFile(
 	source: string,
-	{ onProgress, signal }: SceneLoading,
+	{ download, onProgress, signal }: SceneLoading,
 ): Promise<Uint8Array<ArrayBuffer>> {
+	if (download !== undefined) return new Uint8Array(await (await download(source)).arrayBuffer());
 	const response = await fetch(source, { signal });
 	if (!response.ok || response.body === null) {
 		const message = "The scene file was not found. Remove the scene and add it again.";

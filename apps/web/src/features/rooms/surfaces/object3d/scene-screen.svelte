@@ -5,6 +5,7 @@ import { ApiError } from "../../../../api/api-error.ts";
 import { sentenceCase } from "../../../../text/readable-name.ts";
 import { word } from "../../../../text/word.ts";
 import Loading from "../../../../ui/loading.svelte";
+import type { SceneLoading } from "./read-scene-file.ts";
 import type { SceneView } from "./scene-view.ts";
 
 interface Props {
@@ -15,10 +16,11 @@ interface Props {
 	isMine: boolean;
 	/** Whether this user has control. Otherwise the view follows the shared camera, which another server may move. */
 	hasControl: boolean;
+	download: SceneLoading["download"];
 	turned: (camera: Camera) => void;
 }
 
-const { item, camera, hasControl, isMine, turned }: Props = $props();
+const { item, camera, hasControl, isMine, download, turned }: Props = $props();
 
 const SIDES = ["front", "side", "top"] as const;
 
@@ -52,6 +54,7 @@ $effect(() => {
 		await made.show(
 			untrack(() => item),
 			{
+				download,
 				signal: ending.signal,
 				onProgress: (part) => {
 					progress = part;

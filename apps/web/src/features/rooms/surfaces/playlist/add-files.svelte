@@ -7,6 +7,7 @@ import { uploadFile } from "./upload.ts";
 
 interface Props {
 	roomId: string;
+	mayUpload: boolean;
 	/** Accepted file types, in the format of the `accept` attribute. */
 	accept: string;
 	/** Placeholder of the link input; undefined if only files are accepted. */
@@ -15,7 +16,7 @@ interface Props {
 	testid: string;
 }
 
-const { roomId, accept, placeholder, add, testid }: Props = $props();
+const { roomId, mayUpload, accept, placeholder, add, testid }: Props = $props();
 
 const attempt = new Attempt();
 let address = $state("");
@@ -70,18 +71,20 @@ async function send(input: HTMLInputElement): Promise<void> {
 			<button type="submit" class="btn" data-testid="add-address">Add</button>
 		</form>
 	{/if}
-	<label class="btn file">
-		<Upload size={15} />
-		<span>Add a file</span>
-		<input
-			type="file"
-			class="hint"
-			{accept}
-			multiple
-			data-testid={testid}
-			onchange={(event) => send(event.currentTarget)}
-		>
-	</label>
+	{#if mayUpload}
+		<label class="btn file">
+			<Upload size={15} />
+			<span>Add a file</span>
+			<input
+				type="file"
+				class="hint"
+				{accept}
+				multiple
+				data-testid={testid}
+				onchange={(event) => send(event.currentTarget)}
+			>
+		</label>
+	{/if}
 </div>
 {#if sending}
 	<div class="cluster gap-2 wrap-anywhere" role="status">

@@ -44,7 +44,9 @@ const isEmpty = $derived(item === undefined);
 		{:else}
 			<p class="text-soft">{takesPart ? words.invitation : "Nothing here yet. Members can add items."}</p>
 		{/if}
-		<ControlBar control={shared.control} {now} {mayForce} {takesPart} {ask} />
+		{#if !playlist.peer}
+			<ControlBar control={shared.control} {now} {mayForce} {takesPart} {ask} />
+		{/if}
 		<details open={isEmpty} data-tools>
 			<summary class="content-center touch-target text-soft">{words.entries}</summary>
 			<Playlist
@@ -58,6 +60,7 @@ const isEmpty = $derived(item === undefined);
 			{#if takesPart}
 				<AddFiles
 					{roomId}
+					mayUpload={!playlist.peer}
 					accept={words.accept}
 					testid={words.testid}
 					placeholder={words.placeholder}

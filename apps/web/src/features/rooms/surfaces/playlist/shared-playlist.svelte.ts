@@ -1,7 +1,7 @@
 import type { ControlState } from "@sensocto/protocol";
 import { Attempt } from "../../../../api/attempt.svelte.ts";
 import { person as self } from "../../../../stores/account/me.svelte.ts";
-import type { RoomSession } from "../../room-session.svelte.ts";
+import type { PeerAccess, PlaylistRoom } from "../surface.ts";
 
 /** State common to all playlist surfaces. */
 export interface Shared {
@@ -13,10 +13,10 @@ export interface Shared {
 /** The client's view of a room's shared playlist, with methods to change it. */
 export class SharedPlaylist<T extends Shared> {
 	readonly attempt = new Attempt();
-	readonly #live: () => RoomSession;
+	readonly #live: () => PlaylistRoom;
 	readonly #name: string;
 
-	constructor(live: () => RoomSession, name: string) {
+	constructor(live: () => PlaylistRoom, name: string) {
 		this.#live = live;
 		this.#name = name;
 	}
@@ -24,6 +24,10 @@ export class SharedPlaylist<T extends Shared> {
 	/** The last state received from the server; undefined until the room is joined. */
 	get shared(): T | undefined {
 		return this.#live().surface<T>(this.#name);
+	}
+
+	get peer(): PeerAccess | undefined {
+		return this.#live().peer;
 	}
 
 	/** The current item. */
@@ -40,7 +44,7 @@ export class SharedPlaylist<T extends Shared> {
 	/** Whether the user can change the playlist now, i.e. no other user has control. */
 	get isMine(): boolean {
 		const holder = this.shared?.control.holder;
-		return this.takesPart && (holder === null || holder?.id === self.me?.id);
+		return this.takesPart && (holder === null || holder?.id === (this.peer ?? self.me)?.id);
 	}
 
 	/** Whether the user holds control, which excludes free control. */

@@ -1,0 +1,46 @@
+import path from "node:path";
+import helmet from "@fastify/helmet";
+import fastifyStatic from "@fastify/static";
+import type { TypedApp } from "../../infrastructure/typed-app.ts";
+
+const CONTENT_SECURITY_POLICY = {
+	"default-src": ["'self'"],
+	"img-src": ["'self'", "data:", "blob:"],
+	// 3D scenes are parsed by WebAssembly, in workers that the library creates from blob URLs.
+	"script-src": ["'self'", "'wasm-unsafe-eval'"],
+	"worker-src": ["'self'", "blob:"],
+	"connect-src": ["'self'", "data:"],
+	// Room media comes from this origin, or from another one once a user has requested it.
+	"media-src": ["'self'", "blob:", "https:"],
+	"frame-src": ["'self'", "https://www.youtube-nocookie.com"],
+	"object-src": ["'none'"],
+	"frame-ancestors": ["'self'"],
+	"base-uri": ["'self'"],
+	"form-action": ["'self'"],
+};
+
+/** Restricts what pages may load. @param relay URL of an Iroh relay on another host, to which they may connect. */
+export async function addSecurityHeaders(app: TypedApp, relay?: string): Promise<void> {
+	const directives = structuredClone(CONTENT_SECURITY_POLICY);
+	if (relay !== undefined) {
+		const { origin } = new URL(relay);
+		directives["connect-src"].push(origin, origin.replace("http", "ws"));
+	}
+	await app.register(helmet, {
+		contentSecurityPolicy: { useDefaults: false, directives },
+		referrerPolicy: { policy: "strict-origin-when-cross-origin" },
+		strictTransportSecurity: false,
+	});
+}
+
+/** Serves the files of the built web UI. */
+export async function serveWebFiles(app: TypedApp, webDist: string): Promise<void> {
+	await app.register(fastifyStatic, {
+		root: webDist,
+		preCompressed: true,
+		setHeaders: (response, file) => {
+			const immutable = file.includes(`${path.sep}assets${path.sep}`);
+			response.header("cache-control", immutable ? "public, max-age=31536000, immutable" : "no-cache");
+		},
+	});
+}

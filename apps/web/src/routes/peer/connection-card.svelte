@@ -1,0 +1,62 @@
+<script lang="ts">
+import type { PeerStatus } from "@sensocto/peer";
+import Problem from "../../ui/problem.svelte";
+import type { PeerSession } from "./peer-session.svelte.ts";
+
+const { live, status }: { live: PeerSession; status: PeerStatus } = $props();
+</script>
+
+<section
+	class="card-surface grid gap-1 px-4 py-3.5 wrap-anywhere"
+	aria-label="Connection"
+	data-testid="connection"
+>
+	{#if status.home === "expired"}
+		<Problem message="This link has expired. Ask for a new one." />
+	{:else if status.home === "revoked"}
+		<Problem message="This link has been revoked. Ask for a new one." />
+	{:else if status.relay === "unreachable"}
+		<Problem
+			message={`The relay at ${live.relayUrl} is unreachable, or does not accept this link. Retrying …`}
+		/>
+	{:else if status.home === "refused"}
+		<Problem
+			message="The room's server refuses this link. Unless the server is still starting, the link has been revoked."
+		/>
+	{:else}
+		<p role="status">
+			{#if status.home === "connected"}
+				Connected to the room's server.
+			{:else if status.home === "stalled"}
+				Synchronising with the room's server …
+			{:else}
+				Waiting for the room's server …
+			{/if}
+		</p>
+		<p>Other connected devices: {status.peers}</p>
+	{/if}
+	{#if live.link?.rights === "read"}
+		<p>This link is read-only.</p>
+	{:else}
+		<p data-testid="saved">
+			{#if status.savedOn === "home"}
+				All changes are saved on the room's server.
+			{:else if status.savedOn === "peer"}
+				Saved on another device until the server is reachable
+			{:else if status.savedOn === "device"}
+				Saved on this device until the server is reachable
+			{:else}
+				Saving
+			{/if}
+		</p>
+	{/if}
+	{#if status.hasStorageFailed}
+		<Problem
+			message="This browser cannot store the room. Keep this page open until your changes are saved."
+		/>
+	{/if}
+	<p class="text-soft">
+		This page shows no live signals. This browser keeps the annotations and playlists until you leave, but no
+		files.
+	</p>
+</section>

@@ -1,0 +1,70 @@
+<script lang="ts">
+import LogOut from "@lucide/svelte/icons/log-out";
+import { Attempt } from "../../api/attempt.svelte.ts";
+import { language } from "../../stores/account/language.svelte.ts";
+import DialogButton from "../../ui/dialog-button.svelte";
+import Loading from "../../ui/loading.svelte";
+import Problem from "../../ui/problem.svelte";
+import PeerRoom from "./peer-room.svelte";
+import { PeerSession } from "./peer-session.svelte.ts";
+
+const leaving = new Attempt();
+let live = $state.raw(new PeerSession(location.hash));
+const title = $derived(live.status?.roomName ?? live.link?.room_name ?? document.title);
+
+$effect(() => {
+	document.title = title;
+	document.documentElement.lang = language.locale;
+});
+
+function reopen(): void {
+	live.close();
+	live = new PeerSession(location.hash);
+}
+
+function takeOverIfVisible(): void {
+	if (live.phase === "elsewhere" && !document.hidden) reopen();
+}
+</script>
+
+<svelte:window onhashchange={reopen} />
+<svelte:document onvisibilitychange={takeOverIfVisible} />
+
+<main id="main" class="vstack mx-auto max-w-5xl gap-3 p-3.5">
+	<header class="hstack gap-3">
+		<h1 class="min-w-0 flex-1 wrap-anywhere">{title}</h1>
+		{#if live.link && live.phase !== "left"}
+			<DialogButton label="Leave" icon={LogOut} text="Leave" testid="leave" buttonClass="btn">
+				{#snippet children(
+					close,
+				)}
+					<h2>Leave this room?</h2>
+					<p>This deletes the room's copy from this browser. Changes that are saved only here are lost.</p>
+					<Problem message={leaving.problem} />
+					<div class="modal-action">
+						<button type="button" class="btn" onclick={close}>Cancel</button>
+						<button type="button" class="btn btn-error" onclick={() => leaving.run(() => live.leave())}>
+							Leave and delete
+						</button>
+					</div>
+				{/snippet}
+			</DialogButton>
+		{/if}
+	</header>
+	{#if live.phase === "damaged"}
+		<Problem message="This link is damaged or incomplete. Copy the whole link, or ask for a new one." />
+	{:else if live.phase === "unrelayed"}
+		<Problem message="This server has no relay, so browsers cannot join with this link." />
+	{:else if live.phase === "failed"}
+		<Problem message="The room could not be loaded. Check your connection, and reload the page." />
+	{:else if live.phase === "left"}
+		<p role="status">You have left the room. Its copy is deleted from this browser.</p>
+	{:else if live.phase === "elsewhere"}
+		<p role="status">This room is open in another tab.</p>
+		<button type="button" class="btn btn-primary" onclick={reopen}>Continue in this tab</button>
+	{:else if live.content && live.status}
+		<PeerRoom {live} content={live.content} status={live.status} />
+	{:else}
+		<Loading />
+	{/if}
+</main>
