@@ -68,6 +68,19 @@ test("peers share playback and a scene, and download files", async () => {
 	await expect(writer.getByTestId("scene")).toHaveCount(0);
 });
 
+test("a member gets a download ticket on the room's page, which does not load Iroh", async () => {
+	const page = await lab.visit("about:blank");
+	const requested: string[] = [];
+	page.on("request", (request) => requested.push(request.url()));
+	await page.goto(`${lab.home.rig.url}/rooms/${lab.home.id}?panel=media`);
+	await page.locator("summary", { hasText: "Playlist" }).click();
+	await page.getByTestId("file-ticket").click();
+	await expect(page.getByTestId("ticket-command")).toHaveText(/^sendme receive blob\w+$/);
+	await page.screenshot({ path: test.info().outputPath("ticket.png") });
+	expect(requested.filter((url) => /iroh|peer-worker/.test(url))).toEqual([]);
+	await page.close();
+});
+
 test("a command-line peer without UDP uses the link's pass", async () => {
 	lab.network.partition();
 	const peer = await lab.run([process.execPath, CLI_PROGRAM, "peer", link, "--note", "relayed"]);

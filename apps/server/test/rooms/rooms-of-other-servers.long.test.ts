@@ -136,7 +136,11 @@ describe.skipIf(problem !== undefined)(
 
 			const leader = async () => (await ask(bob!, "GET", `/api/rooms/${here.id}/leader`)).leader;
 			expect(await leader()).toMatchObject({ state: "connected" });
-			expect(await ask(ann!, "GET", `/api/rooms/${there.id}/leader`)).toEqual({ leader: null, guests: 1 });
+			expect(await ask(ann!, "GET", `/api/rooms/${there.id}/leader`)).toEqual({
+				leader: null,
+				guests: 1,
+				has_iroh: true,
+			});
 			const nameHere = async () => (await ask(bob!, "GET", `/api/rooms/${here.id}`)).room.name;
 			await ask(ann!, "PATCH", `/api/rooms/${there.id}`, { name: "Breath and pulse" });
 			await waitUntil(async () => (await nameHere()) === "Breath and pulse", {

@@ -8,4 +8,6 @@ export const PROTOCOLS = {
 	roomFile: "sensocto/room-file/1",
 	/** Asks a room's home server whether it has revoked all tickets. See `../room/document-peers.ts`. */
 	revocation: "sensocto/revocation/1",
+	/** Iroh's own protocol for blob tickets. See the server's `blob-connection.ts`. */
+	irohBlobs: "/iroh-bytes/4",
 } as const;

@@ -43,8 +43,6 @@ beforeEach(async () => {
 				referencesTo: async (hash) => (isIt(hash) ? [{ roomId: "studio", name: "a.mp3" }] : []),
 			},
 			worker: { obtain: async () => isReachable },
-			publicUrl: undefined,
-			endpoint: () => "endpointabc",
 			room: (id) => ({
 				kind: "room",
 				id,
@@ -70,14 +68,6 @@ it("serves a full file or a range, and never as a web page", async () => {
 	expect([part.statusCode, part.body, part.headers["content-range"]]).toEqual([206, "0123", "bytes 8-11/27"]);
 });
 
-it("lists a file's download locations", async () => {
-	expect((await get("/ticket")).json()).toEqual({
-		...blob,
-		url: `http://localhost:80/api/blobs/${blob.hash}`,
-		endpoint: "endpointabc",
-	});
-});
-
 it("responds with not found if the caller cannot see a room that references the file", async () => {
 	const unknown = "0".repeat(64);
 	const responseFor = async (hash: string) => {
@@ -86,9 +76,6 @@ it("responds with not found if the caller cannot see a room that references the 
 	};
 	identity = EVE;
 	expect(await responseFor(blob.hash)).toBe(await responseFor(unknown));
-	expect((await get("/ticket")).statusCode).toBe(
-		(await app.inject(`/api/blobs/${unknown}/ticket`)).statusCode,
-	);
 	identity = OPEN;
 	expect((await get()).statusCode).toBe(200);
 	isReachable = false;

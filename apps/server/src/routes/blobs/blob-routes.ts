@@ -10,37 +10,24 @@ import type { BlobFiles } from "../../storage/blobs/blob-files.ts";
 import type { BlobStorageWorker } from "../../storage/blobs/blob-storage-worker.ts";
 import type { BlobStore } from "../../storage/blobs/blob-store.ts";
 
-const BLOBS_PATH = "/api/blobs/";
+export const BLOBS_PATH = "/api/blobs/";
 
-const blobParams = z.object({
+export const blobParams = z.object({
 	hash: z
 		.string()
 		.regex(/^[\da-f]{64}$/, { error: "must be a BLAKE3 hash of 64 lowercase hexadecimal digits" }),
-});
-
-const blobTicket = blobParams.extend({
-	size: z.int().describe("Bytes."),
-	url: z.string(),
-	endpoint: z
-		.string()
-		.nullable()
-		.describe("Iroh ticket of the node that has the file; null while the node is not directly reachable."),
 });
 
 interface BlobRoutesContext {
 	readonly files: BlobFiles;
 	readonly store: Pick<BlobStore, "find" | "referencesTo">;
 	readonly worker: Pick<BlobStorageWorker, "obtain">;
-	/** Public base URL of this server. If undefined, it is derived from the request. */
-	readonly publicUrl: string | undefined;
-	/** Returns the Iroh ticket for connecting to this node, or null while it is not directly reachable. */
-	readonly endpoint: () => string | null;
 	readonly room: (id: string) => Resource;
 }
 
 /** Serves files by content hash, with range requests, to callers who can see a room that references them. */
 export async function blobRoutes(app: TypedApp, context: BlobRoutesContext): Promise<void> {
-	const { endpoint, files, publicUrl, room, store, worker } = context;
+	const { files, room, store, worker } = context;
 	await app.register(fastifyStatic, { root: files.folder, serve: false });
 	/** A file that the caller may not see is reported as not found. */
 	const find = async (who: Identity, hash: string) => {
@@ -74,26 +61,6 @@ export async function blobRoutes(app: TypedApp, context: BlobRoutesContext): Pro
 			if (!(await worker.obtain(blob)))
 				throw new SensoctoError("not_found", { path: BLOBS_PATH + blob.hash });
 			return reply.sendFile(files.relativePath(blob.hash), { immutable: true, maxAge: "30d" });
-		},
-	);
-
-	app.get(
-		`${BLOBS_PATH}:hash/ticket`,
-		{
-			config: { permission: "platform:see", audit: { exempt: "no past samples" } },
-			schema: {
-				summary: "Get the download locations of a stored file",
-				description:
-					"Download the file from `url` over HTTP, or from `endpoint` over Iroh. Verify it with the BLAKE3 hash.",
-				tags: ["files"],
-				params: blobParams,
-				response: { 200: blobTicket },
-			},
-		},
-		async ({ host, identity, params, protocol }) => {
-			const blob = await find(identity, params.hash);
-			const url = `${publicUrl ?? `${protocol}://${host}`}${BLOBS_PATH}${blob.hash}`;
-			return { ...blob, url, endpoint: endpoint() };
 		},
 	);
 }

@@ -82,7 +82,7 @@ export async function fileRoutes(
 			schema: {
 				summary: "Download a room file",
 				description:
-					"Requires access to a room that contains the file. A file that was uploaded on another server is fetched from there first.",
+					"Requires access to a room that contains the file. A file that was uploaded on another server is fetched from there first. The header `X-Content-Hash` has its BLAKE3 hash.",
 				tags,
 				params: fileParams,
 				response: { 200: file },
@@ -93,6 +93,7 @@ export async function fileRoutes(
 			const found = await files.find(path, (roomId) => may(identity, "see", store.resource(roomId)));
 			if (found === undefined) throw new SensoctoError("not_found", { path });
 			return reply
+				.header("x-content-hash", found.hash)
 				.type(mediaType(params.file))
 				.sendFile(stored.relativePath(found.hash), { immutable: true, maxAge: "30d", contentType: false });
 		},

@@ -208,13 +208,21 @@ export async function ticketRoutes(app: TypedApp, context: TicketRoutesContext):
 				summary: "Get a room's connections to other servers",
 				tags,
 				params: roomParams,
-				response: { 200: roomHomeServerSchema },
+				response: {
+					200: roomHomeServerSchema.extend({
+						has_iroh: z.literal(true).optional().describe("Present if this server runs Iroh."),
+					}),
+				},
 			},
 		},
 		async ({ params }) => {
 			const { id } = store.get(params.id);
 			const guests = rights.visitors(id).length + others.peers(id);
-			return { leader: await others.leader(id), guests };
+			return {
+				leader: await others.leader(id),
+				guests,
+				...(rights.isConnecting && { has_iroh: true as const }),
+			};
 		},
 	);
 

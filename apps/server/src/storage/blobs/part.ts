@@ -8,6 +8,7 @@ import type { IrohPart } from "../iroh/part.ts";
 import { type Blob, BlobFiles } from "./blob-files.ts";
 import { BlobStorageWorker } from "./blob-storage-worker.ts";
 import { BlobStore } from "./blob-store.ts";
+import { BlobTickets } from "./blob-tickets.ts";
 import { NodeExchange } from "./node-exchange.ts";
 import { OneTimeDownloads } from "./one-time-downloads.ts";
 import { openSharedStorage } from "./shared/open-shared-storage.ts";
@@ -20,7 +21,7 @@ export function blobsPart(
 	{
 		cluster,
 		database,
-		iroh: { connection, servers },
+		iroh: { connection, isOn, servers },
 	}: { cluster: ClusterPart; database: DatabasePart; iroh: IrohPart },
 ) {
 	const sharedStorage = openSharedStorage(config, clock);
@@ -57,6 +58,9 @@ export function blobsPart(
 		neighbours: servers,
 		network: connection,
 	});
+	const { IROH_RELAY_TOKEN, IROH_RELAYS } = config.settings;
+	const relay = IROH_RELAY_TOKEN === undefined ? IROH_RELAYS[0] : undefined;
+	const tickets = new BlobTickets({ clock, node: connection, relay });
 	const verify = async (): Promise<void> => {
 		// The server also starts during an outage of shared storage. Every upload and deletion repeats the check.
 		const isOwn = await store.bind().catch((error: SensoctoError) => {
@@ -66,7 +70,10 @@ export function blobsPart(
 	};
 	return parts.make(
 		{
-			workers: [worker("BlobStorageWorker", () => storage)],
+			workers: [
+				worker("BlobStorageWorker", () => storage),
+				...(isOn ? [worker("BlobTickets", () => tickets)] : []),
+			],
 			jobs: storage.jobs,
 			statistics: {
 				title: "Stored files",
@@ -98,6 +105,8 @@ export function blobsPart(
 			files,
 			/** One-time HTTP downloads for other servers. */
 			downloads,
+			/** Tickets for Iroh's own tools. */
+			tickets,
 			/** The worker that finds missing files and deletes unreferenced ones. */
 			storage,
 			/** File metadata and references. */

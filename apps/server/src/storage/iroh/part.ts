@@ -75,7 +75,7 @@ export function irohPart(
 				read: () => irohStats(connection, mesh, { now: clock.now(), peers: peers.length }),
 			},
 		},
-		{ connection, mesh, peerLinks, servers },
+		{ connection, isOn, mesh, peerLinks, servers },
 	);
 }
 

@@ -32,6 +32,13 @@ export async function attachPast(world: World, sensor: string): Promise<Answer |
 async function download(world: World, caller: Caller): Promise<string[]> {
 	const path = `${world.rooms[0]!.path}/recordings`;
 	const { recordings = [] } = (await caller.send("GET", path)).body as { recordings?: AttachedRecording[] };
+	// A file's ticket is issued only to those who can download it.
+	const all = ((await world.operator.send("GET", path)).body.recordings ?? []) as AttachedRecording[];
+	for (const { hash } of all.filter((each) => !recordings.some((own) => own.hash === each.hash)))
+		expect(
+			(await caller.send("GET", `/api/blobs/${hash}/ticket`)).status,
+			"ticket of a hidden recording",
+		).toBeGreaterThan(400);
 	const texts: string[] = [];
 	for (const { id } of recordings) {
 		const headers = { authorization: `Bearer ${caller.token}` };

@@ -14,7 +14,7 @@ import {
 	signPeerList,
 	signTicket,
 } from "@sensocto/peer";
-import { isRecord } from "@sensocto/protocol";
+import { isRecord, ListenerSet } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
 import { PendingWrites } from "../../../infrastructure/pending-writes.ts";
@@ -66,6 +66,8 @@ export interface TicketRequest {
 export class DocumentRights implements Worker {
 	/** The rosters that are not stored yet, by room. */
 	readonly unsavedRosters: PendingWrites<string, StoredRoster>;
+	/** Called when all of a room's tickets have been revoked. */
+	readonly revocations = new ListenerSet<[roomId: string]>();
 	readonly #context: DocumentRightsContext;
 	/** Keeps a slow read from closing the endpoint of a ticket that was issued meanwhile. */
 	readonly #updates = new SerialQueue();
@@ -148,11 +150,12 @@ export class DocumentRights implements Worker {
 	/** Revokes all of a room's tickets and disconnects the peers that used them. */
 	async revokeAll(roomId: string): Promise<void> {
 		await this.#context.rows.unshare(roomId);
-		this.#close(roomId);
+		this.revoked(roomId);
 	}
 
 	/** Disconnects a room's peers and rejects its tickets, after the revocation has been stored. */
 	revoked(roomId: string): void {
+		this.revocations.emit(roomId);
 		this.#close(roomId);
 	}
 

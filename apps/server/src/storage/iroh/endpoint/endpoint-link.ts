@@ -100,7 +100,7 @@ export class EndpointLink {
 }
 
 /** Converts bytes to an array of numbers, which the Iroh binding requires. `Array.from` is ten times slower. */
-function toArray(bytes: Buffer): number[] {
+export function toArray(bytes: Uint8Array): number[] {
 	const numbers = new Array<number>(bytes.length);
 	for (let at = 0; at < bytes.length; at++) numbers[at] = bytes[at] as number;
 	return numbers;

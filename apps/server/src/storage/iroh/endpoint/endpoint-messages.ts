@@ -89,6 +89,14 @@ export interface LinkOrigin {
 	readonly protocol: string;
 }
 
+/** The file that the server lets a client of Iroh's blob protocol download. */
+export interface GrantedFile {
+	readonly path: string;
+	readonly hash: string;
+	/** The file's name in its collection. */
+	readonly name: string;
+}
+
 /** Builds a message body that starts with a link number. */
 export function linkMessageBody(link: number, ...rest: readonly Uint8Array[]): Uint8Array[] {
 	return [u32(link), ...rest];

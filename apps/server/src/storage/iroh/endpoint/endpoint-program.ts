@@ -1,6 +1,7 @@
 import { Socket } from "node:net";
 import type { Endpoint, EndpointAddr, Incoming } from "@number0/iroh";
-import { frame, type PeerAddress } from "@sensocto/peer";
+import { frame, type PeerAddress, PROTOCOLS } from "@sensocto/peer";
+import { BlobConnection } from "./blob-connection.ts";
 import { EndpointLink } from "./endpoint-link.ts";
 import {
 	type EndpointHealth,
@@ -17,7 +18,7 @@ import {
 /**
  * The process that owns the Iroh endpoint. It is separate because a failure inside Iroh terminates the whole process.
  *
- * It manages links without interpreting their data, and exits with the server that started it.
+ * It passes on the data of links, serves blob tickets, and exits with the server that started it.
  */
 
 /** Timeout for a peer to respond and to open its stream, in ms. */
@@ -38,7 +39,7 @@ const iroh = await import("@number0/iroh").catch((error: Error) => {
 });
 
 const server = new Socket({ fd: 3 });
-const links = new Map<number, EndpointLink>();
+const links = new Map<number, BlobConnection | EndpointLink>();
 let opening = 0;
 let accepted = 0;
 const bound = Promise.withResolvers<Endpoint>();
@@ -95,7 +96,9 @@ async function accept(incoming: Incoming): Promise<void> {
 			throw error;
 		});
 		accepted += 2;
-		use(new EndpointLink(accepted, connection, stream, send));
+		const isBlobClient = Buffer.from(connection.alpn()).toString() === PROTOCOLS.irohBlobs;
+		const Handler = isBlobClient ? BlobConnection : EndpointLink;
+		use(new Handler(accepted, connection, stream, send));
 	} finally {
 		opening--;
 	}
@@ -121,7 +124,7 @@ function targetOf({ direct = [], id, ticket }: PeerAddress): EndpointAddr {
 	return new EndpointAddr(EndpointId.fromString(id), relays[0], [...direct]);
 }
 
-function use(link: EndpointLink): void {
+function use(link: BlobConnection | EndpointLink): void {
 	links.set(link.number, link);
 	void link.run().finally(() => links.delete(link.number));
 }

@@ -10,6 +10,7 @@ import { duration } from "../../../text/duration.ts";
 import { sizeText } from "../../../text/size-text.ts";
 import Problem from "../../../ui/problem.svelte";
 import PlayLive from "../../replays/play-live.svelte";
+import FileTicket from "../file-ticket/file-ticket.svelte";
 import { attachedApi } from "./attached-api.ts";
 
 interface Props {
@@ -67,6 +68,7 @@ function remove(): void {
 		>
 			Download
 		</button>
+		<FileTicket {roomId} file={{ hash: recording.hash }} />
 		{#if recording.may_remove}
 			<!-- One button for both steps keeps the keyboard focus. -->
 			<button

@@ -57,6 +57,11 @@ const isEmpty = $derived(item === undefined);
 				remove={(id) => act("remove", { item_id: id })}
 				reorder={(ids) => act("reorder", { item_ids: ids })}
 			/>
+			{#if item?.source.startsWith("/") && !playlist.peer}
+				{#await import("../../file-ticket/file-ticket.svelte") then { default: FileTicket }}
+					<FileTicket {roomId} file={{ source: item.source }} />
+				{/await}
+			{/if}
 			{#if takesPart}
 				<AddFiles
 					{roomId}

@@ -5,7 +5,7 @@ import type { PeerAccess, PlaylistRoom } from "../surface.ts";
 
 /** State common to all playlist surfaces. */
 export interface Shared {
-	readonly items: readonly { readonly id: string; readonly title: string }[];
+	readonly items: readonly { readonly id: string; readonly source: string; readonly title: string }[];
 	readonly player: { readonly item_id: string | null };
 	readonly control: ControlState;
 }
