@@ -59,9 +59,10 @@ test("peers share playback and a scene, and download files", async () => {
 	await reader.close();
 
 	const { id } = await lab.home.addFile("model.glb", texturedModel(1, 0), "object3d");
+	await expect(writer.getByTestId("scene")).toHaveAttribute("data-loaded", "true");
+	const before = await lab.home.version();
 	await writer.getByRole("button", { name: "Top", exact: true }).click();
-	const states = async () => JSON.stringify(await lab.home.rig.query("select * from room_states"));
-	await expect.poll(states).toContain('"target"');
+	await expect.poll(() => lab.home.version()).not.toBe(before);
 	expect(await writer.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
 	await writer.screenshot({ path: test.info().outputPath("phone.png"), fullPage: true });
 	await lab.home.ask("object3d", { do: "remove", item_id: id });
