@@ -7,8 +7,15 @@ import { expect, test } from "./fixtures/test.ts";
 
 const DIST = process.env.WEB_DIST ?? path.join(import.meta.dirname, "../apps/web/dist");
 
-/** Provided by apps/web/src/polyfills.ts. */
-const POLYFILLED = ["Map.groupBy", "URL.parse", "hidePopover", "showPopover", "popover-open"];
+/** Provided by apps/web/src/ui/polyfills.ts. */
+const POLYFILLED = [
+	"Map.groupBy",
+	"Promise.withResolvers",
+	"URL.parse",
+	"hidePopover",
+	"showPopover",
+	"popover-open",
+];
 
 /** Used only after a feature test that the check cannot see, or by parts of three.js that the UI never starts. */
 const OPTIONAL = [
@@ -19,6 +26,9 @@ const OPTIONAL = [
 	"requestPaint",
 	"makeXRCompatible",
 	"XRWebGLLayer",
+	// The browser peer replaces the methods of the system clock that call these.
+	"setImmediate",
+	"clearImmediate",
 ];
 
 /** Styles without which a page is still usable. Most are part of daisyUI. */

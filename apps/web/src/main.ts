@@ -1,5 +1,5 @@
 // The polyfills come first, because other modules use them while they load.
-import { loadPolyfills } from "./polyfills.ts";
+import { loadPolyfills } from "./ui/polyfills.ts";
 import "@fontsource-variable/inter/wght.css";
 import "./app.css";
 import { mount } from "svelte";

@@ -1,6 +1,6 @@
 // The peer runs in a worker, because browsers slow down the timers of a hidden tab, on which QUIC depends.
 
-import "../../polyfills.ts";
+import "../../ui/polyfills.ts";
 import {
 	leaderOf,
 	type PeerContent,

@@ -18,6 +18,14 @@ URL.parse ??= (url: string | URL, base?: string | URL): URL | null => {
 	}
 };
 
+Promise.withResolvers ??= <T>(): PromiseWithResolvers<T> => {
+	let resolvers!: Omit<PromiseWithResolvers<T>, "promise">;
+	const promise = new Promise<T>((resolve, reject) => {
+		resolvers = { resolve, reject };
+	});
+	return { promise, ...resolvers };
+};
+
 /** Loads the larger polyfills in the browsers that need them. */
 export async function loadPolyfills(): Promise<void> {
 	if ("popover" in HTMLElement.prototype) return;
