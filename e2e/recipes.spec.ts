@@ -79,7 +79,7 @@ test("a device's recipe is corrected on a phone, and saving it unchanged changes
 		platform.api("/api/sensors/probe/data", "POST", { temperature, spare: 1 });
 	const stored = async () => (await platform.api<{ recipe: unknown }>("/api/sensors/probe/recipe")).recipe;
 	const save = async (): Promise<void> => {
-		await page.getByRole("button", { name: "Save" }).click();
+		await page.getByRole("button", { name: "Save", exact: true }).click();
 		await expect(page.getByRole("dialog")).toHaveCount(0);
 	};
 	await send(215);
@@ -87,6 +87,7 @@ test("a device's recipe is corrected on a phone, and saving it unchanged changes
 	const before = await stored();
 	await page.setViewportSize({ width: 360, height: 740 });
 	await page.goto("/sensors/probe");
+	await page.getByTestId("controls").click();
 	await page.getByTestId("recipe").click();
 	await expect(page.getByRole("region", { name: "Last messages" })).toContainText('"temperature":220');
 	await expect(columnOf(page, "temperature")).toContainText("215 – 220");
@@ -105,7 +106,7 @@ test("a device's recipe is corrected on a phone, and saving it unchanged changes
 		attribute_id: "temperature",
 		above: 300,
 	});
-	await page.getByRole("button", { name: "Save" }).click();
+	await page.getByRole("button", { name: "Save", exact: true }).click();
 	const offer = page.getByTestId("conversion");
 	await expect(offer).toContainText("This alarm is not checked");
 	await send(234);
@@ -142,7 +143,7 @@ test("a sensor's page warns of implausible values, and offers the recipe of a si
 	await page.getByRole("button", { name: "Check the recipe" }).click();
 	await page.getByRole("button", { name: "Use the recipe of hygro-1" }).click();
 	await expect(columnOf(page, "humidity")).toContainText("45.5");
-	await page.getByRole("button", { name: "Save" }).click();
+	await page.getByRole("button", { name: "Save", exact: true }).click();
 	await page.getByRole("button", { name: "Done" }).click();
 	await expect(page.getByTestId("recipe-warnings")).toHaveCount(0);
 });
@@ -203,7 +204,7 @@ test("a device is repaired by selecting fields of its message, which leaves no e
 	expect(await graveFindings(page)).toEqual([]);
 	await page.getByRole("button", { name: "Show the fields without values (1)" }).click();
 	await expect(page.getByText("No values in the preview.")).toHaveCount(1);
-	await page.getByRole("button", { name: "Save" }).click();
+	await page.getByRole("button", { name: "Save", exact: true }).click();
 	await expect(page.getByRole("dialog")).toHaveCount(0);
 	await expect(page.getByTestId("recipe-warnings")).toHaveCount(0);
 });
@@ -223,7 +224,7 @@ test("the owner decides whether lines with one timestamp replace each other", as
 
 	await page.getByTestId("recipe").click();
 	await page.getByLabel("Exact timestamps").check();
-	await page.getByRole("button", { name: "Save" }).click();
+	await page.getByRole("button", { name: "Save", exact: true }).click();
 	await expect.poll(recipe).toMatchObject({ rules: "1.3", time: { exact: true } });
 });
 
