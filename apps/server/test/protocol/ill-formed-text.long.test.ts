@@ -61,7 +61,11 @@ async function accepting(
 
 describe("every route", () => {
 	it.each(["%ED%A0%BD", "%FC"])("rejects %s in the query and the path", async (bytes) => {
-		expect(await accepting(routes, (route) => send(route.method, `${pathOf(route)}?q=${bytes}`))).toEqual([]);
+		// Only the browser reads the query of a page.
+		const reading = routes.filter(({ method, url }) => `${method} ${url}` !== "GET /*");
+		expect(await accepting(reading, (route) => send(route.method, `${pathOf(route)}?q=${bytes}`))).toEqual(
+			[],
+		);
 		const named = routes.filter(({ url }) => /[:*]/.test(url));
 		expect(
 			await accepting(named, (route) => send(route.method, pathOf(route, bytes)), /bad_request/),

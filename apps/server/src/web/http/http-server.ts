@@ -90,7 +90,8 @@ export class HttpServer implements Worker {
 			reply.header("x-request-id", request.id);
 			// The server does not read the query of a page, and a page opens what it can of a damaged link.
 			const isFallback = request.is404 || request.routeOptions.url === "/*";
-			if (!(isFallback && isPage(request))) checkText(request.raw);
+			const url = isFallback && isPage(request) ? request.url.replace(/\?.*/, "") : request.url;
+			checkText(url, request.raw);
 		});
 		await addSecurityHeaders(app, this.#options.relay);
 		this.#context.forwarder.install(app);
@@ -156,7 +157,7 @@ function isPage({ method, url }: { method: string; url: string }): boolean {
 const STORED_HEADERS = ["user-agent", "x-request-id", "content-type", "origin", "host"] as const;
 
 /** @throws SensoctoError `bad_request` if the URL or a header contains text that cannot be stored */
-function checkText({ headers, url = "" }: IncomingMessage): void {
+function checkText(url: string, { headers }: IncomingMessage): void {
 	const error = urlTextError(url);
 	if (error !== null) throw error;
 	for (const name of STORED_HEADERS)
