@@ -57,6 +57,8 @@ test("no page shows the local user a guest's private practice, until the guest s
 		expect((await page.request.get(path)).status(), path).toBe(404);
 
 	await phone.request.put(`/api/rooms/${room.id}/practice`, { headers: { origin: platform.url } });
-	expect(await receivedOn(`/reports/${practice.id}`)).toContain(sensorId);
+	// On a busy machine, the network can be idle before the page requests the report.
+	await page.goto(`/reports/${practice.id}`);
+	await expect.poll(async () => (await Promise.all(received)).join()).toContain(sensorId);
 	await context.close();
 });

@@ -68,6 +68,8 @@ describe("the audit log", () => {
 			"POST /api/rooms/:id/annotations",
 			// It uses POST for its body, and changes nothing.
 			"POST /api/sensors/:id/recipe/preview",
+			// It stores only that the caller was there.
+			"PUT /api/rooms/:id/sessions/:session/attendance",
 		]);
 		expect(await ann.status("/api/admin/routes")).toBe(403);
 	});
