@@ -25,7 +25,7 @@ const INTRODUCTION = `# Errors
 
 <!-- Generated from packages/protocol/src/errors by \`npm run docs\`. Do not edit. -->
 
-Programs should compare an error's code, because its message can change. A REST response has the listed status, and the code as \`error\` in the body
+Programs should compare an error's code, because its message can change. A REST response has the listed status (the InfluxDB routes use 400 for 422), and the code as \`error\` in the body
 \`{"error", "message", "details"}\`. A [channel reply](protocol.md#errors) has it as \`reason\` or \`code\`, and the client library as the \`code\` of a \`SensoctoError\`.
 An error with a [close code](protocol.md#close-codes) can close the WebSocket.
 

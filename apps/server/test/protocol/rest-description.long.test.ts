@@ -155,7 +155,9 @@ function judgement(operation: ApiOperation): Judge {
 		if (!fits(closed(schema), body)) return `is not as documented: ${JSON.stringify(body).slice(0, 300)}`;
 		if (status < 400) return undefined;
 		const entry = (ERRORS as Record<string, { status: number }>)[body.error ?? ""];
-		if (entry?.status !== status) return `is not in the catalogue: ${JSON.stringify(body).slice(0, 300)}`;
+		// The InfluxDB routes reject bad data as InfluxDB does.
+		const expected = entry?.status === 422 && operation.path.endsWith("/write") ? 400 : entry?.status;
+		if (expected !== status) return `is not in the catalogue: ${JSON.stringify(body).slice(0, 300)}`;
 		return status === 500 ? "is a failure" : undefined;
 	};
 }
