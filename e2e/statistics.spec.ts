@@ -1,6 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { graveFindings } from "./fixtures/axe-violations.ts";
 import { expect, test } from "./fixtures/test.ts";
+import { openLaneMenu } from "./fixtures/viewer.ts";
 
 test.use({ timezoneId: "Europe/Berlin", viewport: { width: 360, height: 740 } });
 
@@ -13,6 +14,7 @@ test("a meter's statistics have daily totals, marks and a download", async ({ pa
 	await page.request.get("/api/export?sensors=water-meter");
 
 	await page.goto("/sensors/water-meter");
+	await openLaneMenu(page, "total");
 	await page.getByTestId("statistics-total").click();
 	await page.getByTestId("statistics-value").selectOption("lifetime");
 	await page.getByLabel("First day").fill("2025-10-26");
