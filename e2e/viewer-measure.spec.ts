@@ -15,7 +15,7 @@ const ROWS = Array.from({ length: 30_000 }, (_, index) => [
 async function open(page, platform, sensor, rows = ROWS.slice(0, 600)) {
 	await importTable(platform, sensor, { header: "ramp,tone", rows });
 	await page.goto(`/sensors/${sensor}`);
-	await expect(page.getByTestId("range-figures")).toContainText(/max\s*≈?\s*\d/);
+	await expect(page.getByTestId("range-statistics")).toContainText(/max\s*≈?\s*\d/);
 }
 
 async function select(page, from, to) {
@@ -29,13 +29,13 @@ async function select(page, from, to) {
 
 const press = (page, name) => page.getByRole("button", { name, exact: true }).click();
 
-test("a selection of decimated samples has exact figures and a spectrum", async ({ page, platform }) => {
+test("a selection of decimated samples has exact statistics and a spectrum", async ({ page, platform }) => {
 	await open(page, platform, "long", ROWS);
-	const figures = page.getByTestId("range-figures");
-	await expect(figures).toContainText("≈");
+	const statistics = page.getByTestId("range-statistics");
+	await expect(statistics).toContainText("≈");
 	await select(page, 0.2, 0.7);
-	await expect(figures).not.toContainText("≈");
-	const cells = await figures.getByRole("cell").allInnerTexts();
+	await expect(statistics).not.toContainText("≈");
+	const cells = await statistics.getByRole("cell").allInnerTexts();
 	const [change, min, mean, max, count] = cells.map((text) => Number(text.replaceAll(",", "")));
 	expect([change, mean, count]).toEqual([max - min, (min + max) / 2, max - min + 1]);
 	expect(count).toBeCloseTo(15_000, -3);

@@ -39,9 +39,8 @@ export class TrendAxis {
 
 	/** The time at which all lanes are read: that of the pointer or the arrow keys, or else the marked time. */
 	readonly cursorMs: number | undefined = $derived.by(() => {
-		const marked = this.#selected?.fromMs === this.#selected?.toMs ? this.#selected?.fromMs : undefined;
 		const { fromMs, toMs } = this.window;
-		return [this.#cursor, marked].find((at) => at !== undefined && at >= fromMs && at <= toMs);
+		return [this.#cursor, this.markedMs].find((at) => at !== undefined && at >= fromMs && at <= toMs);
 	});
 
 	/** @param bounds returns the range that the window cannot leave, if there is one */
@@ -138,6 +137,11 @@ export class TrendAxis {
 	/** The selected range. Its ends are equal if a single time is marked. */
 	get selected(): TimeRange | undefined {
 		return this.#selected;
+	}
+
+	/** The marked time. Undefined if a range or nothing is selected. */
+	get markedMs(): number | undefined {
+		return this.#selected?.fromMs === this.#selected?.toMs ? this.#selected?.fromMs : undefined;
 	}
 
 	/** Selects the range between two times, in either order. Freezes the view so that the selection stays in place. */

@@ -9,7 +9,7 @@ import DialogButton from "../../ui/dialog-button.svelte";
 import AlarmDialog from "../alerts/thresholds/alarm-dialog.svelte";
 import ExportSignals from "../export/export-signals.svelte";
 import { groupKey, type SignalGroup } from "./lanes/lane-plots.ts";
-import RangeFigures from "./measure/range-figures.svelte";
+import RangeStatistics from "./measure/range-statistics.svelte";
 import SpectrumDialog from "./measure/spectrum-dialog.svelte";
 import NoteDialog from "./notes/note-dialog.svelte";
 import type { ViewerState } from "./viewer-state.svelte.ts";
@@ -25,7 +25,7 @@ const sensor = $derived(measured?.sensor ?? view.sensors[0]);
 const sensorId = $derived(sensor?.sensor_id ?? "");
 const reader = $derived(measured && viewer.readers.get(measured.key));
 
-/** The figures of a moving window are computed once per second. */
+/** The statistics of a moving window are computed once per second. */
 const second = $derived(axis.isMoving ? Math.floor(pulse.tick / 4) : 0);
 const range = $derived.by(() => {
 	second;
@@ -52,7 +52,7 @@ function choose(key: string | undefined): void {
 }
 </script>
 
-<section class="vstack gap-2" class:sheet={selected} data-testid="figures">
+<section class="vstack gap-2" class:sheet={selected} bind:offsetHeight={viewer.panelPx} data-testid="figures">
 	<div class="hstack justify-between min-h-8">
 		{#if selected}
 			<h2 class="text-link text-xl!" aria-live="polite" data-testid="selection-length">
@@ -92,7 +92,7 @@ function choose(key: string | undefined): void {
 		{/if}
 		{#if reader?.samples}
 			{#key reader}
-				<RangeFigures
+				<RangeStatistics
 					sensor={part.signal.sensor}
 					attribute={part.signal.attribute}
 					track={reader.samples}
@@ -116,7 +116,12 @@ function choose(key: string | undefined): void {
 			</button>
 		{/if}
 		{#if selected && notes.mayAdd(sensorId)}
-			<NoteDialog {notes} {sensorId} range={timeline.rangeOf(sensorId, selected)} />
+			<NoteDialog
+				{notes}
+				{sensorId}
+				sensorName={sensor?.sensor_name}
+				range={timeline.rangeOf(sensorId, selected)}
+			/>
 		{/if}
 		{#if selection && part}
 			<SpectrumDialog
@@ -172,7 +177,7 @@ function choose(key: string | undefined): void {
 	}
 }
 
-/* Below the lanes, the figures of a selection could be many screens away. */
+/* Below the lanes, the statistics of a selection could be many screens away. */
 @media (max-width: 1000px) {
 	.sheet {
 		position: fixed;

@@ -29,6 +29,8 @@ export class ViewerState {
 	touchedKey = $state<string>();
 	/** Whether lanes outside the screen are drawn too, for a picture. */
 	drawsAll = $state(false);
+	/** Height of the panel with the statistics, in CSS pixels. */
+	panelPx = $state(0);
 
 	readonly isWall: boolean = $derived(router.query.get("wall") === "1");
 
@@ -39,7 +41,7 @@ export class ViewerState {
 			.filter(({ groups }) => groups.length > 0),
 	);
 
-	/** The signal whose figures are shown. */
+	/** The signal whose statistics are shown. */
 	readonly measured: ViewerSignal | undefined = $derived(
 		this.plotted.find(({ key }) => key === this.touchedKey) ?? this.plotted[0],
 	);

@@ -33,7 +33,7 @@ export function plotGestures(axis: TrendAxis): Attachment<HTMLElement> {
 		function timeAt(plot: Element, clientX: number): number {
 			const x = clientX - plot.getBoundingClientRect().left - VALUE_AXIS_PX;
 			const timeMs = axis.window.fromMs + Math.min(axis.widthPx, Math.max(0, x)) * pixelMs();
-			// Figures must belong to exactly the times that are shown with them.
+			// Statistics must belong to exactly the times that are shown with them.
 			return axis.windowMs >= WHOLE_MS_WINDOW ? Math.round(timeMs) : timeMs;
 		}
 

@@ -27,8 +27,6 @@ function onkeydown(event: KeyboardEvent): void {
 		const target = event.shiftKey ? at + (direction * axis.windowMs) / 20 : step(at, direction);
 		axis.point(Math.min(toMs, Math.max(fromMs, target ?? at)));
 	};
-	const { selected } = axis;
-	const markedMs = selected?.fromMs === selected?.toMs ? selected?.fromMs : undefined;
 	if (event.key === "ArrowLeft") moveCursor(-1);
 	else if (event.key === "ArrowRight") moveCursor(1);
 	else if (event.key === "Home") axis.point(fromMs);
@@ -37,7 +35,7 @@ function onkeydown(event: KeyboardEvent): void {
 	else if (event.key === "PageDown") axis.pan(axis.windowMs / 2);
 	else if (event.key === "+" || event.key === "=") axis.zoom(0.5);
 	else if (event.key === "-") axis.zoom(2);
-	else if (event.key === "Enter") axis.select(markedMs ?? at, at);
+	else if (event.key === "Enter") axis.select(axis.markedMs ?? at, at);
 	else if (event.key === "Escape") {
 		axis.point(undefined);
 		axis.clearSelection();

@@ -11,6 +11,8 @@ import type { SensorNotes, ViewerNote } from "./sensor-notes.svelte.ts";
 interface Props {
 	notes: SensorNotes;
 	sensorId: string;
+	/** Shown below the title, because a view can have several sensors. */
+	sensorName?: string | undefined;
 	/** The time of a new note. With equal ends, it is a point in time. */
 	range: TimeRange;
 	/** The note to edit. */
@@ -51,6 +53,9 @@ function save(event: SubmitEvent): Promise<void> {
 
 <form onsubmit={save}>
 	<h2>{note ? "Edit note" : "Add note"}</h2>
+	{#if props.sensorName}
+		<p class="wrap-anywhere">{props.sensorName}</p>
+	{/if}
 	<label class="field">
 		<span>Text</span>
 		<input class="input" maxlength="2000" required bind:value={text} data-testid="note-text">

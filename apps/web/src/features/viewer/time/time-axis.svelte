@@ -31,7 +31,12 @@ function choose(mode: TimeMode): void {
 }
 </script>
 
-<div class="foot viewer-row" class:wall={viewer.isWall}>
+<div
+	class="foot viewer-row"
+	class:wall={viewer.isWall}
+	class:lifted={axis.selected}
+	style:--panel-height="{viewer.panelPx}px"
+>
 	<p class="self-center pl-2.5 text-caption phone:hidden">
 		{timeline.mode === "clock" ? dateText(axis.window.fromMs) : ""}
 	</p>
@@ -55,7 +60,7 @@ function choose(mode: TimeMode): void {
 		</div>
 	</div>
 	{#if timeline.whole && !axis.live && !viewer.isWall}
-		<div class="contents phone:flex">
+		<div class={["contents", axis.selected ? "phone:hidden" : "phone:flex"]}>
 			<div class="self-center">
 				{#if timeline.modes.length > 1}
 					<select
@@ -102,6 +107,13 @@ function choose(mode: TimeMode): void {
 	.foot:not(.wall) {
 		bottom: calc(60px + env(safe-area-inset-bottom));
 		box-shadow: 0 4px var(--surface-0);
+	}
+}
+
+@media (max-width: 1000px) {
+	/* Above the sheet with the selection's statistics. */
+	.foot.lifted {
+		bottom: var(--panel-height);
 	}
 }
 

@@ -2,8 +2,8 @@ import { roundTo } from "@sensocto/protocol";
 import type { RangeSummary } from "@sensocto/protocol/schemas";
 import type { TrendStats } from "../../../charts/trend/trend-stats.ts";
 
-/** Returns a selection's figures from the server's summary, unless the tab has samples that the server has not stored. */
-export function selectionFigures(loaded: TrendStats, stored: RangeSummary): TrendStats {
+/** Returns a selection's statistics from the server's summary, unless the tab has samples that the server has not stored. */
+export function selectionStatistics(loaded: TrendStats, stored: RangeSummary): TrendStats {
 	if (!loaded.approximate && loaded.n > stored.count) return { ...loaded, approximate: true };
 	const { count, exact, first, last, max, mean, min } = stored;
 	return {

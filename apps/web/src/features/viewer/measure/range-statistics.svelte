@@ -12,14 +12,14 @@ import { duration } from "../../../text/duration.ts";
 import { numberText } from "../../../text/number-text.ts";
 import { toShown } from "../../../text/shown-unit.ts";
 import { word } from "../../../text/word.ts";
-import { meanDigits, selectionFigures } from "./figures.ts";
 import { type Measured, readSummary } from "./measure-api.ts";
+import { meanDigits, selectionStatistics } from "./selection-statistics.ts";
 
 interface Props extends Measured {
 	track: AttributeTrack;
 	group: PanelGroup;
 	digits: number;
-	/** A selection gets exact figures from the server. The visible window only uses the loaded samples. */
+	/** A selection gets exact statistics from the server. The visible window only uses the loaded samples. */
 	isSelection: boolean;
 }
 
@@ -56,7 +56,7 @@ const isCovered = $derived(
 const columns = $derived(
 	loaded.map((stats, column): TrendStats => {
 		if (!isSelection) return stats;
-		if (stored[column]) return selectionFigures(stats, stored[column]);
+		if (stored[column]) return selectionStatistics(stats, stored[column]);
 		return isCovered ? stats : { ...stats, approximate: true };
 	}),
 );
@@ -98,37 +98,37 @@ async function request(signal: AbortSignal): Promise<void> {
 	}
 }
 
-type Figure = Exclude<keyof TrendStats, "approximate">;
+type Statistic = Exclude<keyof TrendStats, "approximate">;
 
-function valueText(figure: Figure, value: number): string {
-	if (figure === "n") return numberText(value, 0);
+function valueText(statistic: Statistic, value: number): string {
+	if (statistic === "n") return numberText(value, 0);
 	// A difference of 1 °C is 1.8 °F, without the offset.
-	if (figure === "change") return numberText(value * group.shown.scale, digits);
+	if (statistic === "change") return numberText(value * group.shown.scale, digits);
 	const shown = toShown(group.shown, value);
-	return numberText(shown, figure === "mean" ? meanDigits(shown, digits) : digits);
+	return numberText(shown, statistic === "mean" ? meanDigits(shown, digits) : digits);
 }
 
-function cellText(figure: Figure, stats: TrendStats): string {
-	const value = stats[figure];
+function cellText(statistic: Statistic, stats: TrendStats): string {
+	const value = stats[statistic];
 	if (stats.n === 0 && track.loading) return "…";
 	if (value === undefined) return isPending ? "…" : "—";
-	return `${stats.approximate ? "≈ " : ""}${valueText(figure, value)}`;
+	return `${stats.approximate ? "≈ " : ""}${valueText(statistic, value)}`;
 }
 </script>
 
 {#snippet row(
 	label: string,
-	figure: Figure,
+	statistic: Statistic,
 )}
 	<tr>
 		<th scope="row">{label}</th>
 		{#each columns as stats, column (column)}
-			<td>{cellText(figure, stats)}</td>
+			<td>{cellText(statistic, stats)}</td>
 		{/each}
 	</tr>
 {/snippet}
 
-<div class="text-note" data-testid="range-figures" aria-busy={isPending}>
+<div class="text-note" data-testid="range-statistics" aria-busy={isPending}>
 	<table class="w-full" class:several={columns.length > 1} aria-label="Statistics for the time range">
 		{#if columns.length > 1}
 			<thead>
@@ -155,10 +155,10 @@ function cellText(figure: Figure, stats: TrendStats): string {
 		</tbody>
 	</table>
 	{#if isApproximate && !isSelection}
-		<p class="text-muted">Select a range for exact figures.</p>
+		<p class="text-muted">Select a range for exact statistics.</p>
 	{:else if isApproximate && !isPending}
 		<p class="text-muted" role="status">
-			<span>These figures are not exact.</span>
+			<span>These statistics are not exact.</span>
 			<span>{problem || word("Some samples have expired or are not stored.")}</span>
 		</p>
 	{/if}
