@@ -7,7 +7,7 @@ import { startWithScenario } from "./load/scenario.ts";
 import { PREVIOUS, previousCheckout } from "./peers/releases.ts";
 import type { SensoctoServer } from "./sensocto-server.ts";
 import { ratioOf, spreadOf } from "./statistics.ts";
-import { bareFrameMs, type Visit, visit } from "./viewer/measure-page.ts";
+import { bareFrameMs, ignoreTimeout, TIMEOUT_MS, type Visit, visit } from "./viewer/measure-page.ts";
 import { awaitSummaries, importRecording, type Recording, START_MS } from "./viewer/recordings.ts";
 
 export const name = "viewer";
@@ -53,8 +53,7 @@ const LIVE_SCENARIO = JSON.stringify({
 	],
 });
 
-/** More turns, or a longer wait for the summaries, would make a run last more than five minutes. */
-const MAX_TURNS = 3;
+/** The longest wait for the summaries of the imported hours, in ms. */
 const SUMMARIES_MS = 60_000;
 
 const MEASURES = [
@@ -83,10 +82,11 @@ export async function run({ log, peers, repeats, root }: BenchContext): Promise<
 		}
 		log("importing");
 		const [unsummarised] = await Promise.all(servers.map(fill));
-		const metrics = await measure(browser, servers, Math.min(repeats, MAX_TURNS), log);
+		const metrics = await measure(browser, servers, repeats, log);
 		const notes = [
 			"CPU time covers the whole page. Bare uPlot draws the visible plots' points, with a value axis.",
 			"Memory is the heap of scripts, array buffers and the document. It excludes the pixels of canvases.",
+			`The previous release has no value if its picture was not sharp ${TIMEOUT_MS.open} ms after opening, or ${TIMEOUT_MS.zoom} ms after a zoom.`,
 			`Hours of a channel that the server had not summarised when the measurements began: ${unsummarised}.`,
 		];
 		return { metrics, missingPeers, notes };
@@ -117,10 +117,15 @@ async function measure(
 		const ratios: number[] = [];
 		for (let turn = 0; turn < turns; turn++) {
 			const own = await open(browser, current!, recording);
+			if (recording !== undefined && own.zoomMs === undefined)
+				throw new Error(`${title} stayed coarse after a zoom`);
 			ours.push(own);
 			if (recording === TENTH) continue;
 			ratios.push(own.frameMs / (await bareFrameMs(browser, own)));
-			if (previous !== undefined) theirs.push(await open(browser, previous, recording));
+			const hasTimedOut = theirs.length < turn;
+			if (previous === undefined || hasTimedOut) continue;
+			const other = await open(browser, previous, recording).catch(ignoreTimeout);
+			if (other !== undefined) theirs.push(other);
 		}
 		visitsOf.set(recording, ours);
 		Object.assign(metrics, withPrevious(metricsOf(title, ours), PREVIOUS, metricsOf(title, theirs)));

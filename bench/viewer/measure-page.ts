@@ -1,12 +1,12 @@
 import { createRequire } from "node:module";
-import type { Browser, CDPSession, Page } from "@playwright/test";
+import { type Browser, type CDPSession, errors, type Page } from "@playwright/test";
 import { taskSeconds } from "../load/main-thread.ts";
 import { prepareBare, sharpAt, watchPlots, zoomIn } from "./in-page.ts";
 
 /** The measurements of one visit to a sensor's page. */
 export interface Visit {
 	readonly openMs: number;
-	/** Undefined for a live page, which is not zoomed. */
+	/** Undefined for a live page, which is not zoomed, and if the picture stays coarse. */
 	readonly zoomMs: number | undefined;
 	/** Main thread CPU time per drawn frame. */
 	readonly frameMs: number;
@@ -20,20 +20,32 @@ const VIEWPORT = { width: 1280, height: 800 };
 const FRAMES = 25;
 const DRAG_PX = 6;
 const HALVINGS = 5;
-const WAIT = { polling: 20, timeout: 120_000 };
+const POLL_MS = 20;
+
+/** The longest waits for a sharp picture, in ms. */
+export const TIMEOUT_MS = { open: 30_000, zoom: 8_000 } as const;
+
+/** Returns undefined for a timeout of the browser, and throws any other error. */
+export function ignoreTimeout(error: unknown): undefined {
+	if (error instanceof errors.TimeoutError) return undefined;
+	throw error;
+}
 
 /** Opens a page. A live one then scrolls by itself, and a recording is zoomed and dragged. */
 export function visit(browser: Browser, url: string, windowMs: number, isLive: boolean): Promise<Visit> {
 	return inNewPage(browser, async (page, session) => {
-		const sharp = async (ms: number): Promise<number> =>
-			Number(await (await page.waitForFunction(sharpAt, ms, WAIT)).jsonValue());
+		const sharp = async (ms: number, timeout: number): Promise<number> =>
+			Number(await (await page.waitForFunction(sharpAt, ms, { polling: POLL_MS, timeout })).jsonValue());
 		await page.addInitScript(watchPlots);
 		await page.goto(url, { waitUntil: "commit" });
-		const openMs = await sharp(windowMs);
+		const openMs = await sharp(windowMs, TIMEOUT_MS.open);
 		let zoomMs: number | undefined;
 		if (!isLive) {
 			const zoomedAt = await page.evaluate(zoomIn, HALVINGS);
-			zoomMs = (await sharp(windowMs / 2 ** HALVINGS)) - zoomedAt;
+			zoomMs = await sharp(windowMs / 2 ** HALVINGS, TIMEOUT_MS.zoom).then(
+				(at) => at - zoomedAt,
+				ignoreTimeout,
+			);
 		}
 		const move = isLive ? () => page.waitForTimeout(1_500) : await startDrag(page);
 		// The first pass compiles the drawing code.
