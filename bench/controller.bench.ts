@@ -1,5 +1,4 @@
 import { join } from "node:path";
-import type { AttentionLevel, BackpressureConfig } from "@sensocto/protocol";
 import type { BenchContext, Metric, Result } from "./benchmark.ts";
 import { BudgetPolicy } from "./replay/budget-policy.ts";
 import { type Outcome, simulate, type Workload } from "./replay/plant.ts";
@@ -25,8 +24,8 @@ export const description =
 	"Closed-loop simulation of the budget controller, allocator and load level on a virtual clock (400 sensors, 25 min, two load steps, 2 s measurement delay, 5 seeds). The baseline applies step multipliers to a weighted mean of the load";
 
 const SEEDS = [1, 2, 3, 4, 5];
-/** Budget for the open-loop comparison of allocations, in messages per second. */
-const BUDGET = 300;
+/** Budget for the open-loop comparison of allocations, in messages per second. The minimum rates need 286. */
+const BUDGET = 500;
 /** Load step sizes for the sensitivity analysis. Both policies run once with each combination. */
 const FIRST_STEPS = [0.35, 0.45, 0.5];
 const SECOND_STEPS = [0.5, 0.55, 0.6];
@@ -53,13 +52,6 @@ const WATCHED = [
 	["viewed", "medium"],
 	["in the background", "low"],
 ] as const;
-
-/** The budget policy without pauses: devices with little attention keep sending at their slowest rate. */
-class UnpausedBudget extends BudgetPolicy {
-	override config(level: AttentionLevel): BackpressureConfig {
-		return { ...super.config(level), paused: false };
-	}
-}
 
 /** Simulates a policy with each seed and returns the mean results. */
 function closedLoop(
@@ -124,7 +116,6 @@ function loops(root: string, defaultLoad: Means): Record<string, Metric> {
 	const visitors = (seed: number): Workload =>
 		traceWorkload(trace, { capacity: CAPACITY, copies: TRACE_COPIES, background: 1, seed });
 	const [recorded, recordedOther] = [closedLoop(ours, visitors), closedLoop(multipliers, visitors)];
-	const unpaused = closedLoop(() => new UnpausedBudget(), visitors);
 	return {
 		...loopMetrics(OURS, "", defaultLoad),
 		...loopMetrics(OTHER, "", closedLoop(multipliers, tableSteps)),
@@ -132,10 +123,6 @@ function loops(root: string, defaultLoad: Means): Record<string, Metric> {
 		...loopMetrics(OTHER, ", heavier second step", closedLoop(multipliers, heavySteps)),
 		...loopMetrics(OURS, ", recorded visitors", recorded),
 		...ageMetrics(OURS, recorded),
-		"weighted age without pauses, budget, recorded visitors": {
-			value: Math.round(unpaused.ageMs),
-			unit: "ms",
-		},
 		...loopMetrics(OTHER, ", recorded visitors", recordedOther),
 		...ageMetrics(OTHER, recordedOther),
 		...spread(OURS, ours),
@@ -184,11 +171,11 @@ export async function run({ log, root }: BenchContext): Promise<Result> {
 	return {
 		metrics,
 		notes: [
-			"At critical load, the controller targets a pressure of 0.72 instead of 0.75, because the critical level ends only below 0.77. Unwatched sensors are paused until then.",
+			"At critical load, the controller targets a pressure of 0.72 instead of 0.75, because the critical level ends only below 0.77.",
 			"While no stream is throttled, the budget stays at its upper limit, or at the current demand when pressure rises. It never falls below the traffic that the base batch windows produce anyway.",
 			"The weighted age depends on the size of the load steps. Its target applies to steps of 0.45 and 0.55 of the server's capacity, where multipliers are overloaded a seventh of the time.",
 			"Multipliers run the server at full capacity. Values are fresher while that capacity is just sufficient, and seconds old when it is not.",
-			"In the trace of recorded visitors, other work alone saturates the server. The bottleneck makes the load critical, which pauses background sensors and causes half of the difference in weighted age. A weighted mean rarely reaches the critical level, so multipliers never pause. The other half is the cost of halving the overload: without spare capacity, the budget keeps watched sensors at their minimum rates. Faster recovery after a burst would gain almost nothing and need more pushes.",
+			"In the trace of recorded visitors, other work alone saturates the server. Without spare capacity, the budget keeps sensors at their minimum rates.",
 		],
 	};
 }

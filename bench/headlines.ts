@@ -1,4 +1,5 @@
 import { RELEASES } from "./peers/releases.ts";
+import { OVERLOADS } from "./targets.ts";
 
 /** A key result of a benchmark. */
 export interface Headline {
@@ -132,12 +133,14 @@ export const HEADLINES: readonly Headline[] = [
 		metric: "focused age, on / off",
 		peer: "all modules off",
 	},
-	...[120, 80, 60].map((share) => ({
-		of: "overload",
-		what: `age of focused values with ${share} % of the needed CPU time`,
-		metric: `${share} % of the CPU need: focused age, all on / monitor alone`,
-		peer: "the load monitor alone",
-	})),
+	...OVERLOADS.flatMap((load) =>
+		["Sensocto 1.5"].map((peer) => ({
+			of: "overload",
+			what: `focused age: ${load} of the needed CPU time`,
+			metric: `${load}: focused age, ratio to ${peer}`,
+			peer,
+		})),
+	),
 	{
 		of: "modules",
 		what: "age of an opened sensor's first value, simulated",

@@ -7,7 +7,7 @@ import { cpuUsedUs, isDatabase, treeUsage } from "./process-tree.ts";
 import { ratioOf, spreadOf } from "./statistics.ts";
 
 export const name = "real-frames";
-export const description = `${DEVICES} devices send a batch every ${WINDOW_MS} ms, a third each in the format of the web UI, the Python client and the Swift client, and ${VIEWERS} viewers watch all of them. The batches have acceleration and rotation at 60 Hz or an ECG at 250 Hz, with or without batch numbers. Measures CPU time per sample, including the database, compared with the previous release and a batching \`ws\` server. Fails unless every sample is delivered and stored`;
+export const description = `${DEVICES} devices send a batch every ${WINDOW_MS} ms, a third each in the format of the web UI, the Python client and the Swift client, and ${VIEWERS} viewers watch all of them. The batches have acceleration and rotation at 60 Hz or an ECG at 250 Hz, with or without batch numbers. The ECG also runs without the heart analysis, which the \`ws\` server lacks. Measures CPU time per sample, including the database, compared with the previous release and a batching \`ws\` server. Fails unless every sample is delivered and stored`;
 
 const PEERS = [{ name: "batching ws", start: startBatchingWs }, ...RELEASE_PEERS];
 

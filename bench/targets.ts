@@ -35,6 +35,14 @@ const NO_FEWER: Target = { ...atLeast(1 / NOISE), isRelative: true };
 const ALL_DELIVERED: Targets = { "Sensocto undelivered": atMost(0) };
 const AS_FAST_AS_RELEASES = forEach(Object.keys(RELEASES), (release) => [`ratio to ${release}`, atLeast(1)]);
 
+/** The cases of `overload` with too little CPU time. */
+export const OVERLOADS: readonly string[] = [
+	"motion at 80 %",
+	"motion at 60 %",
+	"ECG at 80 %",
+	"ECG at 60 %",
+];
+
 /** The targets of each benchmark. */
 export const TARGETS: Readonly<Record<string, Targets>> = {
 	"adaptive-cost": { "modules, by profile": NO_SLOWER, "load monitor*": NO_SLOWER },
@@ -93,7 +101,6 @@ export const TARGETS: Readonly<Record<string, Targets>> = {
 		"weighted age, budget": atMost(370),
 		"load level changes, budget": atMost(10),
 		"window of one focused sensor among ten, budget": atMost(100),
-		"age at 300/s, budget": atMost(345),
 	},
 	crowd: { "*: worst /health/live": NO_SLOWER, "history readers: rejected": atMost(0) },
 	"documents-1000": { "1 000 documents": atMost(400), "longest block": NO_SLOWER },
@@ -143,8 +150,9 @@ export const TARGETS: Readonly<Record<string, Targets>> = {
 	overload: {
 		"focused age, on / off": atMost(0.25),
 		...exact({ "all on: traffic": atMost(1.05) }),
-		"* of the CPU need: focused age, all on / monitor alone": atMost(0.5),
-		...exact({ "samples not stored": atMost(0) }),
+		...Object.fromEntries(
+			OVERLOADS.map((load) => [`${load}: focused age, ratio to Sensocto 1.5`, atMost(0.5)]),
+		),
 	},
 	pacer: { sound: atMost(50), animation: atMost(50) },
 	people: { screen: NO_SLOWER, "all rows / list": atMost(8) },

@@ -59,8 +59,8 @@ const VARIANTS = {
 
 const [name, load, ...options] = process.argv.slice(2);
 const variant = VARIANTS[name];
-const isProgram = name === "soak" && ["city", "cluster"].includes(load);
-const usage = `Usage: npm run ${Object.keys(VARIANTS).join(" | npm run ")} | npm run soak -- city|cluster [--minutes N]`;
+const isProgram = name === "soak" && ["city", "cluster", "overload"].includes(load);
+const usage = `Usage: npm run ${Object.keys(VARIANTS).join(" | npm run ")} | npm run soak -- city|cluster|overload [--minutes N]`;
 if (load === "--help") {
 	console.log(usage);
 	process.exit();

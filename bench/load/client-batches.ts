@@ -12,6 +12,8 @@ export interface Signal {
 
 const ECG = ecgSignal(10_000);
 
+const ecgAt = (index: number): number[] => [roundTo(ECG[index % ECG.length]!, 3)];
+
 /** A phone's motion with all the digits of its sensors, and an ECG in steps of 1 µV. */
 export const SIGNALS: Readonly<Record<string, Signal>> = {
 	motion: {
@@ -20,12 +22,9 @@ export const SIGNALS: Readonly<Record<string, Signal>> = {
 		stride: 3,
 		valuesAt: (index) => [Math.sin(index / 7), Math.cos(index / 11), 9.81 + Math.sin(index / 3)],
 	},
-	ECG: {
-		attributes: ["ecg"],
-		rateHz: 250,
-		stride: 1,
-		valuesAt: (index) => [roundTo(ECG[index % ECG.length]!, 3)],
-	},
+	ECG: { attributes: ["ecg"], rateHz: 250, stride: 1, valuesAt: ecgAt },
+	// The server derives nothing from an EMG, which has the same unit.
+	"ECG without analysis": { attributes: ["emg"], rateHz: 250, stride: 1, valuesAt: ecgAt },
 };
 
 /** How a client writes its batches as JSON. */

@@ -1,54 +1,84 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { BackpressureConfig } from "@sensocto/protocol";
+import { type BinaryBatch, SensoctoSocket, ViewerSession, type WebSocketConstructor } from "@sensocto/client";
+import { DAY_MS } from "@sensocto/protocol";
 import { SeededRng } from "@sensocto/testkit";
+import { WebSocket } from "ws";
+import { AckSender } from "../../apps/web/src/stores/streams/ack-sender.ts";
 import type { ShownLevel } from "../load/attention/gaze-leases.ts";
 import { type AgeReport, ShownAges } from "../load/attention/shown-ages.ts";
-import { RawWebSocket } from "../load/raw-web-socket.ts";
+import { CrowdDevice, type CrowdSignal, sensorId } from "./crowd-device.ts";
 
 /** The size of a crowd. */
 export interface CrowdSize {
 	readonly sensors: number;
+	/** Number of sensors that viewers choose from. */
+	readonly watched: number;
 	readonly viewers: number;
-	/** Sensors on each viewer's screen. The viewer focuses on one of them. */
+	/** Sensors on each viewer's screen. */
 	readonly shown: number;
 	/** Samples per second of each sensor. */
 	readonly rateHz: number;
 }
 
+/** A workload. */
+export interface Mix extends CrowdSize, CrowdSignal {
+	/** Number of viewers that focus on a sensor. */
+	readonly focusing: number;
+}
+
+export const MIXES = {
+	motion: {
+		attribute: "accelerometer",
+		rateHz: 50,
+		sensors: 240,
+		watched: 160,
+		viewers: 120,
+		focusing: 120,
+		shown: 12,
+	},
+	ECG: { attribute: "ecg", rateHz: 125, sensors: 300, watched: 150, viewers: 100, focusing: 34, shown: 20 },
+} as const satisfies Record<string, Mix>;
+
 /** The ages of the shown values, and the fraction of their samples that arrived. */
 export interface CrowdReport extends AgeReport {
 	readonly completeness: Readonly<Record<ShownLevel, number>>;
+	/** The highest number of devices that were paused at one time. */
+	readonly paused: number;
 }
 
-/** Fraction of the sensors that viewers choose from. */
-const WATCHED_SHARE = 2 / 3;
+/** Numbers of samples that are not in the history. */
+export interface Losses {
+	/** Those that the devices have counted as dropped. */
+	readonly dropped: number;
+	/** All others. Negative if samples were stored twice, or both stored and counted. */
+	readonly missing: number;
+}
 
-/** Number of viewers that decode their frames and measure ages. The others discard them. */
+/** Number of viewers that measure ages. */
 const MEASURING_VIEWERS = 10;
 
-/** Maximum number of samples in a batch, which keeps a frame below 64 KiB. */
-const MAX_BATCH = 500;
+/** Independent devices do not start their windows together, so their starts are spread over the longest window. */
+export const START_MS = 5_000;
 
-const SEND_MS = 5;
+const CONCURRENT_JOINS = 30;
+const RECORD_MS = 10;
 const OBSERVE_MS = 37;
-const HEARTBEAT_MS = 20_000;
+const STORAGE_CHECK_MS = 1_000;
+const MAX_STORAGE_MS = 90_000;
 
-const sensorId = (index: number): string => `phone-${index}`;
-
-/** Returns the indexes of the sensors on one viewer's screen. The viewer focuses on the first. */
-export function chooseShown({ sensors, shown }: CrowdSize, random: SeededRng): number[] {
+/** Returns the indexes of the sensors on one viewer's screen. A viewer with a focus has it on the first. */
+export function chooseShown({ shown, watched }: CrowdSize, random: SeededRng): number[] {
 	const indexes = new Set<number>();
-	while (indexes.size < shown) indexes.add(Math.floor(random.next() * sensors * WATCHED_SHARE));
+	while (indexes.size < shown) indexes.add(Math.floor(random.next() * watched));
 	return [...indexes];
 }
 
-interface Device {
-	readonly id: string;
-	readonly socket: RawWebSocket;
-	readonly pace: Pick<BackpressureConfig, "paused" | "recommended_batch_window">;
-	sentAt: number;
-	/** Time of the last sample that was sent, in ms. */
-	sampledAt: number;
+/** Runs a task for each index, {@link CONCURRENT_JOINS} at a time. */
+async function inGroups(count: number, task: (index: number) => Promise<void>): Promise<void> {
+	for (let first = 0; first < count; first += CONCURRENT_JOINS) {
+		const length = Math.min(CONCURRENT_JOINS, count - first);
+		await Promise.all(Array.from({ length }, (_, k) => task(first + k)));
+	}
 }
 
 interface Screen {
@@ -56,161 +86,143 @@ interface Screen {
 	readonly newest: Map<string, number>;
 }
 
-/** Phones that follow their `backpressure_config`, and viewers with different selections. Each has its own connection. */
+/** Devices, and viewers that acknowledge their frames as the web UI does. Each has its own connection. */
 export class Crowd {
-	readonly #port: number;
-	readonly #size: CrowdSize;
+	readonly #url: string;
+	readonly #mix: Mix;
 	readonly #random = new SeededRng(1);
-	readonly #sockets: RawWebSocket[] = [];
-	readonly #devices: Device[] = [];
+	readonly #sockets: SensoctoSocket[] = [];
+	readonly #devices: CrowdDevice[] = [];
 	readonly #screens: Screen[] = [];
-	readonly #timers: NodeJS.Timeout[] = [];
+	#recording: NodeJS.Timeout | undefined;
 	#received: Record<ShownLevel, number> = { high: 0, medium: 0 };
-	#sent = 0;
-	#failure: string | undefined;
+	/** Number of connections that have ended, and that the client has tried to open again. */
+	reconnects = 0;
 
-	private constructor(port: number, size: CrowdSize) {
-		this.#port = port;
-		this.#size = size;
+	private constructor(port: number, mix: Mix) {
+		this.#url = `http://127.0.0.1:${port}`;
+		this.#mix = mix;
 	}
 
-	static async open(port: number, size: CrowdSize): Promise<Crowd> {
-		const crowd = new Crowd(port, size);
+	static async open(port: number, mix: Mix): Promise<Crowd> {
+		const crowd = new Crowd(port, mix);
 		try {
-			await Promise.all(Array.from({ length: size.sensors }, (_, index) => crowd.#addDevice(index)));
-			await Promise.all(Array.from({ length: size.viewers }, (_, index) => crowd.#addViewer(index)));
+			await inGroups(mix.sensors, (index) => crowd.#addDevice(index));
+			await inGroups(mix.viewers, (index) => crowd.#addViewer(index));
 		} catch (error) {
 			crowd.close();
 			throw error;
 		}
-		crowd.#timers.push(
-			setInterval(() => crowd.#sendDue(), SEND_MS),
-			setInterval(() => crowd.#sendHeartbeats(), HEARTBEAT_MS),
-		);
+		crowd.#startRecording();
 		return crowd;
 	}
 
-	/** @throws Error if a connection has ended, because the load would no longer be the stated one */
 	async measure(durationMs: number): Promise<CrowdReport> {
 		this.#received = { high: 0, medium: 0 };
 		const ages = new ShownAges();
 		const end = Date.now() + durationMs;
+		let paused = 0;
 		while (Date.now() < end) {
 			this.#screens.forEach(({ newest, shown }, index) => {
 				ages.observe(index, shown, (id) => newest.get(id), Date.now(), true);
 			});
+			paused = Math.max(paused, this.#devices.filter(({ stream }) => stream.config.paused).length);
 			await sleep(OBSERVE_MS);
 		}
-		if (this.#failure !== undefined) throw new Error(`a connection ended: ${this.#failure}`);
-		const perStream = (MEASURING_VIEWERS * this.#size.rateHz * durationMs) / 1_000;
+		const perStream = (MEASURING_VIEWERS * this.#mix.rateHz * durationMs) / 1_000;
 		const high = this.#received.high / perStream;
-		const medium = this.#received.medium / perStream / (this.#size.shown - 1);
-		return { ...ages.report(), completeness: { high, medium } };
+		const medium = this.#received.medium / perStream / (this.#mix.shown - 1);
+		return { ...ages.report(), completeness: { high, medium }, paused };
 	}
 
-	/** Sends the buffered samples and stops the devices. Returns the number of all their samples. */
-	finish(): number {
-		for (const device of this.#devices.splice(0)) this.#send(device, Date.now());
-		return this.#sent;
+	/** Stops taking samples, and waits until the history has all that the devices have not dropped. */
+	async finish(): Promise<Losses> {
+		clearInterval(this.#recording);
+		for (const { stream } of this.#devices) stream.flush();
+		const end = performance.now() + MAX_STORAGE_MS;
+		for (;;) {
+			await sleep(STORAGE_CHECK_MS);
+			const isLast = performance.now() > end;
+			if (!isLast && this.#total(({ stream }) => stream.pendingSamples) > 0) continue;
+			const dropped = this.#total((device) => device.dropped);
+			const missing = this.#total(({ recorded }) => recorded) - dropped - (await this.#countStored());
+			if (isLast || missing <= 0) return { dropped, missing };
+		}
 	}
 
 	close(): void {
-		for (const timer of this.#timers) clearInterval(timer);
-		for (const socket of this.#sockets) socket.destroy();
+		clearInterval(this.#recording);
+		for (const socket of this.#sockets) void socket.close();
+	}
+
+	#total(count: (device: CrowdDevice) => number): number {
+		return this.#devices.reduce((sum, device) => sum + count(device), 0);
+	}
+
+	/** The server's own counter would include the derived signals. */
+	async #countStored(): Promise<number> {
+		const [from, to] = [Date.now() - DAY_MS, Date.now()].map((ms) => new Date(ms).toISOString().slice(0, 10));
+		let stored = 0;
+		for (const index of this.#devices.keys()) {
+			const signal = `${this.#url}/api/sensors/${sensorId(index)}/attributes/${this.#mix.attribute}`;
+			const response = await fetch(`${signal}/statistics?from=${from}&to=${to}`);
+			if (!response.ok) throw new Error(`could not count the samples: ${await response.text()}`);
+			const { periods } = (await response.json()) as { periods: { count: number }[] };
+			for (const { count } of periods) stored += count;
+		}
+		return stored;
+	}
+
+	#connect(): SensoctoSocket {
+		const socket = new SensoctoSocket(this.#url, { WebSocket: WebSocket as WebSocketConstructor });
+		this.#sockets.push(socket);
+		socket.onState((state) => {
+			if (state === "waiting") this.reconnects++;
+		});
+		socket.connect();
+		return socket;
 	}
 
 	async #addDevice(index: number): Promise<void> {
-		const id = sensorId(index);
-		const pace = { paused: false, recommended_batch_window: 5_000 };
-		const attributes = { accelerometer: { sampling_rate: this.#size.rateHz } };
-		const socket = await this.#join(`sensor:${id}`, { attributes }, (text) => {
-			const [, , , event, payload] = JSON.parse(text);
-			if (event === "backpressure_config") Object.assign(pace, payload);
-		});
-		// Independent devices do not start their windows together.
-		const sentAt = Date.now() - this.#random.next() * pace.recommended_batch_window;
-		this.#devices.push({ id, socket, pace, sentAt, sampledAt: Date.now() });
+		const device = new CrowdDevice(this.#connect(), index, this.#mix);
+		this.#devices.push(device);
+		await device.stream.open();
 	}
 
 	async #addViewer(index: number): Promise<void> {
-		const ids = chooseShown(this.#size, this.#random).map(sensorId);
-		const [focused] = ids;
-		const shown = new Map<string, ShownLevel>();
-		for (const id of ids) shown.set(id, id === focused ? "high" : "medium");
-		const screen: Screen = { shown, newest: new Map() };
-		const isMeasuring = index < MEASURING_VIEWERS;
-		if (isMeasuring) this.#screens.push(screen);
-		const subscriptions = ids.map((sensor_id) => ({ sensor_id }));
-		const params = { encoding: isMeasuring ? "columns" : "rows", subscriptions };
-		const socket = await this.#join("viewer:v", params, (text) => {
-			if (isMeasuring) this.#record(screen, text);
+		const ids = chooseShown(this.#mix, this.#random).map(sensorId);
+		const session = new ViewerSession(this.#connect(), { viewId: `screen-${index}`, encoding: "binary" });
+		const acks = new AckSender({
+			now: () => performance.now(),
+			afterPaint: (callback) => setImmediate(callback),
+			setTimeout: (callback, ms) => setTimeout(callback, ms),
+			send: (seq, paintLagMs, heldMs) => session.ack(seq, paintLagMs, heldMs),
 		});
-		const attention = { epoch: 1, add: [{ sensor_id: focused, kind: "focus" }] };
-		socket.send(JSON.stringify(["1", "2", "viewer:v", "attention", attention]));
+		session.onBatch(({ seq }) => acks.arrived(seq));
+		if (index < MEASURING_VIEWERS) {
+			const shown = new Map<string, ShownLevel>(ids.map((id, k) => [id, k === 0 ? "high" : "medium"]));
+			const screen: Screen = { shown, newest: new Map() };
+			this.#screens.push(screen);
+			session.onBatch((batch) => this.#show(screen, batch));
+		}
+		await session.open();
+		if (index < this.#mix.focusing) session.attention({ add: [{ sensor_id: ids[0]!, kind: "focus" }] });
+		await session.subscribe(ids.map((sensor_id) => ({ sensor_id })));
 	}
 
-	/** Opens a connection and joins a topic. `receive` gets the frames that follow the reply. */
-	#join(topic: string, params: object, receive: (text: string) => void): Promise<RawWebSocket> {
-		return new Promise((resolve, reject) => {
-			let isJoined = false;
-			const socket = new RawWebSocket({
-				port: this.#port,
-				path: "/socket/websocket?vsn=2.0.0",
-				onOpen: () => socket.send(JSON.stringify(["1", "1", topic, "phx_join", params])),
-				onText: (text) => {
-					if (isJoined) return receive(text);
-					isJoined = text.includes('"status":"ok"');
-					if (isJoined) resolve(socket);
-					else reject(new Error(`could not join ${topic}: ${text}`));
-				},
-				onEnd: (reason) => {
-					this.#failure ??= reason;
-					reject(new Error(`could not join ${topic}: ${reason}`));
-				},
-			});
-			this.#sockets.push(socket);
-		});
+	#startRecording(): void {
+		const starts = this.#devices.map(() => Date.now() + Math.floor(this.#random.next() * START_MS));
+		this.#recording = setInterval(() => {
+			const now = Date.now();
+			for (const [index, device] of this.#devices.entries()) device.record(starts[index]!, now);
+		}, RECORD_MS);
 	}
 
-	#sendDue(): void {
-		const now = Date.now();
-		for (const device of this.#devices) {
-			const { paused, recommended_batch_window: windowMs } = device.pace;
-			if (paused || now - device.sentAt < windowMs - SEND_MS / 2) continue;
-			this.#send(device, now);
+	#show({ newest, shown }: Screen, { blocks }: BinaryBatch): void {
+		for (const { attributeId, sensorId: id, times } of blocks) {
+			if (attributeId !== this.#mix.attribute || times.length === 0) continue;
+			newest.set(id, times.at(-1)!);
+			this.#received[shown.get(id)!] += times.length;
 		}
 	}
-
-	#send(device: Device, now: number): void {
-		const stepMs = 1_000 / this.#size.rateHz;
-		device.sentAt = now;
-		while (device.sampledAt + stepMs <= now) this.#sent += sendBatch(device, stepMs, now);
-	}
-
-	#record({ newest, shown }: Screen, text: string): void {
-		const [, , , event, payload] = JSON.parse(text);
-		if (event !== "sensor_batch") return;
-		const columns: Record<string, { accelerometer: { t0: number; dt: number[] } }> = payload.columns;
-		for (const [id, { accelerometer }] of Object.entries(columns)) {
-			const last = accelerometer.dt.at(-1);
-			if (last !== undefined) newest.set(id, accelerometer.t0 + last);
-			this.#received[shown.get(id)!] += accelerometer.dt.length;
-		}
-	}
-
-	#sendHeartbeats(): void {
-		for (const socket of this.#sockets) socket.send('[null,"h","phoenix","heartbeat",{}]');
-	}
-}
-
-/** Returns the number of samples that it sent. */
-function sendBatch(device: Device, stepMs: number, now: number): number {
-	const samples: string[] = [];
-	while (device.sampledAt + stepMs <= now && samples.length < MAX_BATCH) {
-		device.sampledAt += stepMs;
-		const payload = `{"x":0.${device.sampledAt % 89},"y":0.25,"z":9.8}`;
-		samples.push(`{"attribute_id":"accelerometer","payload":${payload},"timestamp":${device.sampledAt}}`);
-	}
-	device.socket.send(`["1",null,"sensor:${device.id}","measurements_batch",[${samples.join()}]]`);
-	return samples.length;
 }

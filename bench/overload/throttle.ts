@@ -2,7 +2,7 @@ import { fork } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 
-/** The throttle ends by itself after this time, in ms. */
+/** By default, the throttle ends by itself after this time, in ms. */
 const MAX_MS = 120_000;
 
 /**
@@ -10,8 +10,13 @@ const MAX_MS = 120_000;
  * stops the process whenever it has used its quota. A separate process sends the signals, so that the caller's own work
  * does not delay them. Both resume the process, in case the other is killed.
  */
-export async function whileThrottled<T>(pid: number, share: number, task: () => Promise<T>): Promise<T> {
-	const throttle = fork(join(import.meta.dirname, "throttle-process.ts"), [pid, share, MAX_MS].map(String));
+export async function whileThrottled<T>(
+	pid: number,
+	share: number,
+	task: () => Promise<T>,
+	maxMs = MAX_MS,
+): Promise<T> {
+	const throttle = fork(join(import.meta.dirname, "throttle-process.ts"), [pid, share, maxMs].map(String));
 	const exited = once(throttle, "exit");
 	try {
 		const result = await task();

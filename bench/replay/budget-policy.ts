@@ -11,6 +11,8 @@ import { SET_POINT, targetPressure } from "../../apps/server/src/bio/budget/set-
 import { INTEREST_WEIGHTS } from "../../apps/server/src/bio/wires.ts";
 import { onScale } from "../../apps/server/src/domain/load/signals/scale.ts";
 import { SystemLoad } from "../../apps/server/src/domain/load/system-load.ts";
+import { MAX_UNPAUSED_MS } from "../../apps/server/src/domain/sensors/pacing/device-pacing.ts";
+import { BEHIND_MS } from "../../apps/server/src/domain/sensors/pacing/pause-relief.ts";
 import type { Measurement, Policy } from "./policy.ts";
 
 /**
@@ -90,6 +92,7 @@ export class BudgetPolicy implements Policy {
 			pressure,
 			saturation: saturationOf(reading),
 			emergency,
+			sojournMs,
 			label,
 			memoryProtection,
 			setPoint: targetPressure(this.setPoint, label),
@@ -108,13 +111,15 @@ export class BudgetPolicy implements Policy {
 	config(level: AttentionLevel): BackpressureConfig {
 		const allocation = { at: 0, epoch: 0, budget: 0, reason: "", ...this.controller.shares };
 		const offeredMs = windowMs(allocation, { weight: WEIGHTS[level], cost: COST, level });
-		return backpressureConfig({
+		const mayPause = (this.#load.reading?.loopDelayP99Ms ?? 0) >= BEHIND_MS;
+		const config = backpressureConfig({
 			level,
 			load: this.#load.label,
 			memoryProtection: false,
 			timestamp: 0,
-			offeredMs,
+			offeredMs: mayPause ? offeredMs : Math.min(offeredMs, MAX_UNPAUSED_MS),
 			unaffordable: offeredMs === Number.POSITIVE_INFINITY,
 		});
+		return { ...config, paused: config.paused && mayPause };
 	}
 }

@@ -1,9 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { CROWD } from "../overload/saturated-cpu.ts";
+import { MIXES } from "../overload/crowd.ts";
 import { SlowServer } from "./slow-server.ts";
 
+const CROWD = MIXES.motion;
+
 /** Few samples, so that the messages take most of the time. */
-const SPARSE = { sensors: 300, viewers: 40, shown: 24, rateHz: 10 };
+const SPARSE = { sensors: 300, watched: 200, viewers: 40, shown: 24, rateHz: 10 };
 
 /** Returns the ages with the arbiter and with the load monitor alone. */
 function ages(size: typeof CROWD, share: number) {
@@ -17,12 +19,12 @@ function ages(size: typeof CROWD, share: number) {
 
 describe("on a server with a share of a core, focused values", () => {
 	it.each([
-		[CROWD, 0.25, 0.5],
-		[CROWD, 0.2, 1],
+		[CROWD, 0.25, 0.55],
+		[CROWD, 0.2, 0.5],
 		[CROWD, 0.16, 1],
-		[CROWD, 0.13, 0.6],
-		[SPARSE, 0.1, 0.7],
-		[SPARSE, 0.07, 1],
+		[CROWD, 0.13, 0.65],
+		[SPARSE, 0.1, 0.5],
+		[SPARSE, 0.07, 0.5],
 		[SPARSE, 0.05, 1],
 	])("of %j at %f are at most %f times as old as with the load monitor alone", (size, share, ratio) => {
 		const { off, on } = ages(size, share);

@@ -152,7 +152,7 @@ describe("ResourceArbiter", () => {
 			lambda: Number.POSITIVE_INFINITY,
 			reason: "server busy: event loop",
 		});
-		expect(rateHz(allocation(), medium)).toBeLessThan(1);
+		expect(rateHz(allocation(), medium)).toBe(1);
 		rig.modes.set("ResourceArbiter", "off");
 		expect(allocation()).not.toHaveProperty("ceilings");
 	});

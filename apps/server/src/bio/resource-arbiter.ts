@@ -118,11 +118,20 @@ export class ResourceArbiter implements Worker {
 		this.#load = reading;
 		const mode = this.#context.modes.of(NAME);
 		if (mode === "off") return;
-		const { at, emergency, label, memoryProtection, pressure } = reading;
+		const { at, emergency, label, memoryProtection, pressure, sojournMs } = reading;
 		const dtMs = before === undefined ? 0 : at - before.at;
 		const saturation = saturationOf(reading);
 		const due = this.#controller.observe(
-			{ pressure, saturation, emergency, label, memoryProtection, setPoint: this.#setPoint(reading), dtMs },
+			{
+				pressure,
+				saturation,
+				emergency,
+				sojournMs,
+				label,
+				memoryProtection,
+				setPoint: this.#setPoint(reading),
+				dtMs,
+			},
 			mode === "on",
 		);
 		const { capacity, unitsPerSecond } = this.#controller.budget;

@@ -29,6 +29,8 @@ export interface LoadReading {
 	readonly memoryCritical: boolean;
 	/** Whether incoming frames wait longer than 200 ms before they are read. */
 	readonly emergency: boolean;
+	/** Standing delay of the frames that wait for the event loop, in ms. */
+	readonly sojournMs?: number;
 	/** 99th percentile of the event loop's delay since the last reading, in ms. */
 	readonly loopDelayP99Ms: number;
 	/** The event-loop delay of each probe since the last reading. Omitted if the loop is not probed. */

@@ -38,15 +38,16 @@ describe("20 focused, 120 viewed and 260 background streams under a fixed budget
 	const sum = (rate: (kind: typeof high) => number): number =>
 		20 * rate(high) + 120 * rate(medium) + 260 * rate(low);
 
-	it("total at most 306 messages/s with a budget of 300, with a focused-to-viewed ratio of √10 unless clamped", async () => {
-		const rate = await share(300);
-		expect(sum(rate)).toBeLessThanOrEqual(306);
-		expect(sum(rate)).toBeGreaterThan(294);
+	it("total at most 459 messages/s with a budget of 450, with the full rate for focused ones and a ratio of √10 between the others", async () => {
+		const rate = await share(450);
+		expect(sum(rate)).toBeLessThanOrEqual(459);
+		expect(sum(rate)).toBeGreaterThan(441);
 		const { max, min } = RATE_BOUNDS.medium;
 		expect(rate(medium)).toBeGreaterThan(min);
 		expect(rate(medium)).toBeLessThan(max);
-		expect(rate(high) / rate(medium)).toBeGreaterThan(Math.sqrt(10) * 0.95);
-		expect(rate(high) / rate(medium)).toBeLessThan(Math.sqrt(10) * 1.05);
+		expect(rate(high)).toBe(10);
+		expect(rate(medium) / rate(low)).toBeGreaterThan(Math.sqrt(10) * 0.95);
+		expect(rate(medium) / rate(low)).toBeLessThan(Math.sqrt(10) * 1.05);
 	});
 
 	it("all get their level's shortest window if the budget is sufficient", async () => {
@@ -56,8 +57,8 @@ describe("20 focused, 120 viewed and 260 background streams under a fixed budget
 	});
 
 	it("have only background streams paused if the minimum rates exceed the budget", async () => {
-		const rate = await share(110);
+		const rate = await share(270);
 		expect([rate(high), rate(medium), rate(low)].map((hz) => hz > 0)).toEqual([true, true, false]);
-		expect(sum(rate)).toBeLessThanOrEqual(112.2);
+		expect(sum(rate)).toBeLessThanOrEqual(275.4);
 	});
 });

@@ -32,8 +32,8 @@ describe("allocate", () => {
 		const focused = { weight: 100, cost: 1, level: "high", count: 3 } as const;
 		const unseen = { weight: 1, cost: 1, level: "low", count: 3 } as const;
 		const shares = allocate([focused, unseen], 0);
-		expect(shares).toMatchObject({ granted: 6, demanded: 31.5, contended: true });
-		expect([focused, unseen].map((stream) => shareRate(shares, stream))).toEqual([2, 0]);
+		expect(shares).toMatchObject({ granted: 30, demanded: 31.5, contended: true });
+		expect([focused, unseen].map((stream) => shareRate(shares, stream))).toEqual([10, 0]);
 	});
 
 	it("allocates nothing when there are no streams", () => {
@@ -177,7 +177,7 @@ describe("allocate", () => {
 });
 
 describe("allocate with a budget below the minimum rates", () => {
-	const high = { weight: 100, cost: 1, level: "high", count: 10 } as const;
+	const high = { weight: 100, cost: 1, level: "high", count: 2 } as const;
 	const low = { weight: 1, cost: 1, level: "low", count: 200 } as const;
 	const none = { weight: 0.1, cost: 1, level: "none", count: 1_000 } as const;
 	const all = [none, low, high];

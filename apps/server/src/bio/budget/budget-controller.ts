@@ -16,6 +16,7 @@ export interface PressureReading {
 	readonly setPoint: number;
 	/** Whether incoming frames wait longer than 200 ms before they are read. */
 	readonly emergency: boolean;
+	readonly sojournMs?: number | undefined;
 	/** The load label (`normal` to `critical`). It limits the send rate of devices independently of the budget. */
 	readonly label: SystemLoad;
 	readonly memoryProtection: boolean;
@@ -75,7 +76,7 @@ export class BudgetController {
 			limited: acting && contended,
 			held: this.#minimumSpend(reading),
 		});
-		this.#ceilings = stepCeilings(this.#ceilings, reading.saturation, demanded, reading.dtMs);
+		this.#ceilings = stepCeilings(this.#ceilings, reading, demanded);
 		if (!nearCeilings(this.#ceilings, this.#shares.ceilings, RECOMPUTE_FACTOR - 1)) return true;
 		const { unitsPerSecond } = this.#budget;
 		const moved = unitsPerSecond / this.#allocatedBudget;

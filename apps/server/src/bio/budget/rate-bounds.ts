@@ -10,12 +10,12 @@ export interface RateBounds {
 /**
  * Bounds in Hz within which the budget may set a stream's rate, by attention level.
  *
- * The minimums are roughly what the device contract allows at critical load. The maximums are the highest rates that
- * are useful to a viewer at that level. A stream that is on a screen is never paused, because the contract does not
- * provide for that.
+ * It never slows a focused stream. The other minimums are roughly what the device contract allows at critical load.
+ * The maximums are the highest rates that are useful to a viewer at that level. A stream that is on a screen is never
+ * paused, because the contract does not provide for that.
  */
 export const RATE_BOUNDS: Readonly<Record<AttentionLevel, RateBounds>> = {
-	high: { min: 2, max: 10, pausable: false },
+	high: { min: 10, max: 10, pausable: false },
 	medium: { min: 0.5, max: 5, pausable: false },
 	low: { min: 0.1, max: 0.5, pausable: true },
 	none: { min: 0.02, max: 0.2, pausable: true },
@@ -27,5 +27,9 @@ export const RATE_BOUNDS: Readonly<Record<AttentionLevel, RateBounds>> = {
  */
 export function contractHz(level: AttentionLevel, load: SystemLoad, memoryProtection: boolean): number {
 	const contract = backpressureConfig({ level, load, memoryProtection, timestamp: 0 });
-	return contract.paused ? 0 : Math.min(1_000 / contract.recommended_batch_window, RATE_BOUNDS[level].max);
+	if (contract.paused) return 0;
+	const { max, min } = RATE_BOUNDS[level];
+	const hz = Math.min(1_000 / contract.recommended_batch_window, max);
+	// While memory is short, the contract applies without the arbiter.
+	return memoryProtection ? hz : Math.max(hz, min);
 }

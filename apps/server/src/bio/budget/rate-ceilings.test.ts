@@ -49,36 +49,27 @@ class Node {
 }
 
 describe("a saturated event loop", () => {
-	it("slows watched streams to their lowest rates at once, also while it recovers", () => {
-		const node = new Node(4_000);
-		expect(node.run(0.5, 0.8, 0.8)).toEqual([2, 0.4, 0.5, 0.2]);
-		expect(node.run(9, 0.3, 0)[1]).toBeGreaterThan(1);
-		expect(node.run(0.5, 0.8, 0.8)).toEqual([2, 0.4, 0.5, 0.2]);
+	it("slows only visible streams, to their lowest rate at once, also while it recovers", () => {
+		const node = new Node();
+		expect(node.run(0.5, 0.8, 0.8)).toEqual([10, 1, 0.5, 0.2]);
+		expect(node.run(5, 0.3, 0)[1]).toBeGreaterThan(2);
+		expect(node.run(0.5, 0.8, 0.8)).toEqual([10, 1, 0.5, 0.2]);
+		expect(node.run(60, 1, 1)).toEqual([10, 1, 0.5, 0.2]);
 	});
 
-	it("does not make focused streams follow alternating bursts", () => {
-		const node = new Node(4_000);
-		const rates = Array.from({ length: 40 }, (_, n) => node.run(0.5, n % 2 === 0 ? 1 : 0.2, 1)[0]);
-		// Devices are not notified of changes below 25 %.
-		expect(Math.max(...rates) / Math.min(...rates)).toBeLessThan(1.25);
-	});
-
-	it("slows streams that have partly recovered again within 5 s", () => {
-		const node = new Node(4_000);
-		node.run(0.5, 0.8, 0.8);
-		expect(node.run(2, 0.3, 0)[0]).toBeGreaterThan(3);
-		const [focusedHz, ...others] = node.run(5, 1, 1);
-		// Shares are recomputed only after a change of 5 %.
-		expect(focusedHz).toBeLessThanOrEqual(2 * 1.05);
-		expect(others).toEqual([0.4, 0.5, 0.2]);
+	it("slows focused streams only for as long as every frame waits more than 500 ms", () => {
+		const node = new Node();
+		expect(node.run(3, 1, 1, { emergency: true, sojournMs: 500 })[0]).toBe(10);
+		expect(node.run(3, 1, 1, { sojournMs: 501 })[0]).toBe(2);
+		expect(node.run(20, 1, 1)[0]).toBeGreaterThan(9.5);
 	});
 
 	it("is followed by the full rate for focused streams within 5 s, and for all within 15 s", () => {
 		const node = new Node();
-		node.run(60, 1, 1);
+		node.run(60, 1, 1, { sojournMs: 501 });
 		const [focusedHz, visibleHz] = node.run(5, 0.3, 0);
 		expect(focusedHz).toBeGreaterThan(9.5);
-		expect(visibleHz).toBeLessThan(1);
+		expect(visibleHz).toBeLessThan(3);
 		expect(node.run(10, 0.3, 0)).toEqual(FULL_HZ);
 		expect(node.controller.shares.contended).toBe(false);
 	});
@@ -105,6 +96,6 @@ it.each([
 it("the ceilings never raise a rate above what the budget allows", () => {
 	const node = new Node(30_000);
 	node.run(600, 1, 1);
-	expect(node.run(5, 0, 1)[0]).toBe(2);
-	expect(node.controller.shares.ceilings?.high).toBeGreaterThan(9);
+	expect(node.run(3, 0, 1)[1]).toBeCloseTo(0.5);
+	expect(node.controller.shares.ceilings?.medium).toBeGreaterThan(1.5);
 });

@@ -1,15 +1,16 @@
 import type { LoadReading, RateCeilings } from "../wires.ts";
 import { MAX_STEP_MS } from "./budget.ts";
-import { contractHz, RATE_BOUNDS } from "./rate-bounds.ts";
+import type { PressureReading } from "./budget-controller.ts";
+import { RATE_BOUNDS } from "./rate-bounds.ts";
 
 /** Ceilings that slow no stream. */
 const FULL = { high: RATE_BOUNDS.high.max, medium: RATE_BOUNDS.medium.max };
 
-/** The rates that devices would have without the arbiter, at critical load. */
-const LOWEST = {
-	high: contractHz("high", "critical", false),
-	medium: contractHz("medium", "critical", false),
-};
+/** The lowest ceilings: the device contract's rate at critical load, and the rate below which a visible stream saves little. */
+const LOWEST = { high: 2, medium: 1 };
+
+/** Gains per second of the focused streams' ceiling: while the loop falls behind, and at least otherwise. */
+const FOCUS_GAIN = { behind: -1.4, recovery: 0.1 } as const;
 
 /** Saturation above which the loop no longer keeps up. */
 const SATURATED = 0.75;
@@ -18,7 +19,7 @@ const SATURATED = 0.75;
 const TARGET = 0.6;
 
 /** Gain per second. With a higher one, the ceilings follow single bursts, and each change costs a frame per device. */
-const GAIN = 0.6;
+const GAIN = 0.3;
 
 /**
  * Demand in cost units per second that no ceiling reduces. It takes about 1 % of a core, so reducing it would only slow
@@ -42,29 +43,31 @@ export function saturationOf({ injected, pressure, signals }: LoadReading): numb
  * Adjusts the ceilings to the event loop. Returns undefined if none is needed.
  *
  * The budget has a floor and falls slowly, because pressure has many causes that slower streams do not remove. The
- * ceilings relieve a saturated loop regardless of the budget. One controller moves their product, and visible streams
- * exceed their lowest rate only while focused ones have their full rate.
+ * ceilings relieve a saturated loop regardless of the budget.
+ *
+ * Focused streams are slowed only if every frame waits longer than their longest window. Their own frames may then be
+ * more than the loop can handle. With a shorter wait, a longer window adds more delay than it saves.
  *
  * @param demanded cost units per second of all streams at their full rates.
  */
 export function stepCeilings(
 	ceilings: RateCeilings | undefined,
-	saturation: number,
+	{ dtMs, saturation, sojournMs = 0 }: PressureReading,
 	demanded: number,
-	dtMs: number,
 ): RateCeilings | undefined {
 	const isSaturated = saturation > SATURATED;
 	if (ceilings === undefined && !isSaturated) return undefined;
 	const before = ceilings ?? FULL;
-	const minMedium = Math.max((FULL.medium * NEGLIGIBLE_DEMAND) / demanded, LOWEST.medium);
-	const minHigh = (minMedium / LOWEST.medium) * LOWEST.high;
 	const seconds = Math.min(Math.max(dtMs, 0), MAX_STEP_MS) / 1_000;
-	// A device is slowed at most once in 2 s, so small steps from high rates would let a backlog grow.
-	const dropsToLowest = isSaturated && before.medium > 2 * minMedium;
-	const product = dropsToLowest
-		? LOWEST.high * minMedium
-		: before.high * before.medium * Math.exp(GAIN * (TARGET - saturation) * seconds);
-	const medium = Math.max(product / FULL.high, minMedium);
-	if (medium >= FULL.medium) return undefined;
-	return { high: Math.min(Math.max(product / minMedium, minHigh), FULL.high), medium };
+	const bounded = (level: keyof RateCeilings, hz: number): number => {
+		const negligibleHz = (FULL[level] * NEGLIGIBLE_DEMAND) / demanded;
+		return Math.min(Math.max(hz, negligibleHz, LOWEST[level]), FULL[level]);
+	};
+	const gain = GAIN * (TARGET - saturation);
+	const isBehind = sojournMs > 1_000 / LOWEST.high;
+	const focusGain = isBehind ? FOCUS_GAIN.behind : Math.max(2 * gain, FOCUS_GAIN.recovery);
+	const high = bounded("high", before.high * Math.exp(focusGain * seconds));
+	// A device is slowed at most once in 2 s, so small steps from a high rate would let a backlog grow.
+	const medium = bounded("medium", isSaturated ? 0 : before.medium * Math.exp(gain * seconds));
+	return medium < FULL.medium ? { high, medium } : undefined;
 }

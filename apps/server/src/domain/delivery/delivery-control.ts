@@ -25,6 +25,9 @@ const CHOICES_MS: Readonly<Record<Exclude<DeliveryChoice, "auto">, number>> = {
 /** The lane whose window is reported to a viewer that the uplink limits. */
 const RATIONED_LANE = laneOf(TURN_MS.ordinary);
 
+/** Factor by which a past delay of the event loop fades on each step. It halves in about 1.4 s. */
+const LOOP_DELAY_FADE = 0.95;
+
 const LEVELS: readonly WatchLevel[] = Object.values(WATCHED);
 
 /** The event topics that delivery uses. */
@@ -52,6 +55,8 @@ export class DeliveryControl {
 	#send: ((ack: ViewerAck) => void) | null = null;
 	/** The load reported to viewers, or undefined while it is normal. */
 	#load: DeliveryLoad | undefined;
+	/** The longest recent delay of the event loop, in ms. Unlike the load signal, it omits the wait of queued devices. */
+	#loopDelayMs = 0;
 
 	constructor(context: DeliveryControlContext) {
 		this.#context = context;
@@ -71,9 +76,11 @@ export class DeliveryControl {
 
 	/** Adapts every viewer's interval to its connection. */
 	step(): void {
-		const { stalled, viewers } = this.#context;
+		const { stalled, viewers, wires } = this.#context;
 		const at = this.#context.clock.monotonic();
 		this.#load = this.#presentLoad();
+		const delays = wires.load.latest?.loopDelays ?? [];
+		this.#loopDelayMs = Math.max(LOOP_DELAY_FADE * this.#loopDelayMs, ...delays.map(({ ms }) => ms));
 		for (const viewer of viewers) {
 			viewer.pace.step(at);
 			if (viewer.isServed && viewer.pace.isSilent(at)) stalled.silence(viewer, at);
@@ -86,7 +93,7 @@ export class DeliveryControl {
 		const { clock, stalled } = this.#context;
 		const at = clock.monotonic();
 		const held = Math.max(0, (heldMs ?? paintLagMs) - paintLagMs);
-		const ackDelayMs = viewer.pace.acked(seq, viewer.seq, at, held);
+		const ackDelayMs = viewer.pace.acked(seq, viewer.seq, at, held, this.#loopDelayMs);
 		viewer.acknowledges = true;
 		if (ackDelayMs !== null) {
 			this.#send?.({ at: clock.now(), viewer: viewer.serial, paintLagMs, ackDelayMs });

@@ -54,6 +54,8 @@ export class LensRouter implements Worker {
 	readonly #control: DeliveryControl;
 	readonly #outcome: OutcomeMeter;
 	readonly #sender: LaneSender;
+	/** Number of parts flushed so far. */
+	#flushedParts = 0;
 	#wake: (() => void) | undefined;
 	/** Server time in ms at which the newest watch started. */
 	lastWatchAt = 0;
@@ -132,16 +134,34 @@ export class LensRouter implements Worker {
 
 	/** Returns whether a lane's window has elapsed since its last flush, or will elapse within half a tick. */
 	isIdle(lane: Lane): boolean {
-		return this.#clock.monotonic() - this.#lastFlush[lane]! >= LANES_MS[lane]! - TICK_MS / 2;
+		return this.#untilDueMs(lane) <= TICK_MS / 2;
 	}
 
-	/** Sends all pending samples of a lane immediately. */
+	/** Returns whether a lane's whole window has elapsed since its last flush. */
+	isOverdue(lane: Lane): boolean {
+		return this.#untilDueMs(lane) <= 0;
+	}
+
+	/** Sends the pending samples of a lane immediately, or those of its next part. */
 	flush(lane: Lane): void {
-		if (this.#topics.dirty[lane]!.length > 0) this.#topics.beforeFlush.emit(LANES_MS[lane]!);
-		const dirty = this.#topics.takeDirty(lane);
-		if (dirty.length === 0) return;
+		if (this.#topics.dirty[lane]!.length === 0) return;
+		this.#topics.beforeFlush.emit(LANES_MS[lane]!);
 		this.#lastFlush[lane] = this.#clock.monotonic();
-		this.#sender.send(dirty, lane);
+		this.#sender.send(this.#takePart(lane), lane);
+	}
+
+	#untilDueMs(lane: Lane): number {
+		const intervalMs = LANES_MS[lane]! / this.#levels.parts(lane);
+		return this.#lastFlush[lane]! + intervalMs - this.#clock.monotonic();
+	}
+
+	/** All streams of a sensor are in the same part. */
+	#takePart(lane: Lane): StreamTopic[] {
+		const parts = this.#levels.parts(lane);
+		if (parts === 1) return this.#topics.takeDirty(lane);
+		const part = this.#flushedParts++ % parts;
+		const due = this.#topics.dirty[lane]!.filter(({ order }) => Math.abs(order) % parts === part);
+		return this.#topics.takeDirtyOf(new Set(due), lane);
 	}
 
 	/** Starts counting a new viewer's traffic towards the uplink limit, even if it watches no stream. */

@@ -35,6 +35,13 @@ describe("LevelWindows", () => {
 		expect(windows(levels)).toEqual([25, 100, 500]);
 	});
 
+	it("use the last lane for visible streams on a saturated server, and flush it in five parts", () => {
+		const levels = new LevelWindows();
+		levels.update({ ...allocation(1e6), ceilings: { high: 10, medium: 1 } });
+		expect(windows(levels).slice(0, 2)).toEqual([25, 1_000]);
+		expect([0, 1].map((level) => levels.parts(levels.lane(level)))).toEqual([1, 5]);
+	});
+
 	it("are never shorter with a smaller budget (property)", () => {
 		const lambda = fc.double({ min: 1e-6, max: 1e6, noNaN: true });
 		fc.assert(

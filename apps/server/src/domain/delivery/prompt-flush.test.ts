@@ -60,6 +60,20 @@ describe("PromptFlush", () => {
 		expect(sink.times("s0/ecg")).toEqual([1_000, 1_010]);
 	});
 
+	it.each([
+		[20, 1],
+		[25, 2],
+	])("without a tick, a further focused stream after %i ms makes %i frames", async (ms, frames) => {
+		const sink = watch(0);
+		bench.attributes[0]!.append(1_000, 1, 0);
+		await callbackEnds();
+		bench.attributes[0]!.append(1_010, 2, 0);
+		await bench.clock.advance(ms);
+		bench.attributes[1]!.append(1_010, 2, 0);
+		await callbackEnds();
+		expect(sink.frames).toBe(frames);
+	});
+
 	it("sends a burst of a focused stream without waiting, each sample once", async () => {
 		const sink = watch(0);
 		for (let k = 0; k < 10 * BURST_SAMPLES; k++) {

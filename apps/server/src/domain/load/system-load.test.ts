@@ -33,6 +33,7 @@ describe("SystemLoad", () => {
 			memoryProtection: false,
 			memoryCritical: false,
 			emergency: false,
+			sojournMs: 0,
 			loopDelayP99Ms: 3,
 			signals,
 			pressure: expect.closeTo(0.4, 6),

@@ -99,6 +99,7 @@ export class SystemLoad {
 			at,
 			pressure,
 			emergency,
+			sojournMs,
 			loopDelayP99Ms,
 			signals,
 			...(loopDelays && { loopDelays }),

@@ -10,6 +10,7 @@ import type { JoinHandler } from "../socket/channels/channel.ts";
 import { TopicChannels } from "../socket/channels/topic-channels.ts";
 import { Connection } from "../socket/connection.ts";
 import { DeviceQueue } from "../socket/device-queue.ts";
+import { HeldBatches } from "../socket/fast-path/held-batches.ts";
 import type { Conn } from "../socket/transports/conn.ts";
 import { DeviceSessions } from "./device-sessions.ts";
 import { DurableBatches } from "./durable-batches.ts";
@@ -20,7 +21,7 @@ const RUNS = Number(process.env.PROPERTY_RUNS ?? 100);
 const ATTRIBUTES = { ecg: { unit: "µV" }, rr: {}, accelerometer: { unit: "g" }, gyroscope: {}, euler: {} };
 
 /** Joins a device over a real connection. A `prefix` of white space keeps its frames away from the scanners. */
-async function connect(hasSession: boolean, prefix = "") {
+async function connect(hasSession: boolean, prefix = "", deviceQueue?: DeviceQueue) {
 	const rig = await ChannelRig.start();
 	const { clock, join, registry, sensors, stored, watchers } = rig.live;
 	const replies: unknown[] = [];
@@ -41,7 +42,15 @@ async function connect(hasSession: boolean, prefix = "") {
 		const history = {} as HistoryRecorder;
 		const channel = new SensorChannel(
 			socket,
-			{ clock, sensors, history, circle: undefined, measurementReplies: "none", maxReadDelayMs: () => 0 },
+			{
+				clock,
+				sensors,
+				history,
+				circle: undefined,
+				measurementReplies: "none",
+				maxReadDelayMs: () => 0,
+				queueLevel: () => 1,
+			},
 			hasSession ? durable : null,
 		);
 		channel.opened(await join("device", channel, readAttributes(ATTRIBUTES)));
@@ -51,7 +60,8 @@ async function connect(hasSession: boolean, prefix = "") {
 		{ sendText: (text: string) => replies.push(JSON.parse(text)), ping: () => {} } as unknown as Conn,
 		{
 			clock,
-			deviceQueue: new DeviceQueue(clock, () => false),
+			deviceQueue: deviceQueue ?? new DeviceQueue(clock, () => false),
+			heldBatches: new HeldBatches(clock),
 			log: pino({ level: "silent" }),
 			rateLimit: 0,
 			topics: new TopicChannels(),
@@ -69,6 +79,15 @@ async function connect(hasSession: boolean, prefix = "") {
 	await clock.settle();
 	return { commits, replies, rig, send, stored, watched, sensor: registry.lookup("device")!.sensor! };
 }
+
+it("queues numbered batches at their sensor's level, also after the reply to a duplicate", async () => {
+	const levels: number[] = [];
+	const { rig, send } = await connect(true, "", { isActive: true, turn: (level) => void levels.push(level) });
+	for (const seq of [1, 1, 2])
+		send({ seq, measurements: [{ attribute_id: "ecg", payload: 1, timestamp: rig.now + seq }] });
+	// The join and the first event never wait.
+	expect(levels).toEqual([0, 0, 1, 1]);
+});
 
 const number = fc.constantFrom(0, 800, -999, 1 / 3);
 const value = fc.oneof(

@@ -18,6 +18,7 @@ import { type ChannelReply, type ConnectionInfo, type JoinHandler, ok, refuse } 
 import { ConnectionChannels } from "./channels/connection-channels.ts";
 import type { TopicChannels } from "./channels/topic-channels.ts";
 import type { DeviceQueue } from "./device-queue.ts";
+import type { BatchHolder, HeldBatches } from "./fast-path/held-batches.ts";
 import { FrameBacklog } from "./frame-backlog.ts";
 import { type DecodedFrame, decodeInSlices } from "./sliced-json.ts";
 import { TokenBucket } from "./token-bucket.ts";
@@ -31,6 +32,7 @@ export interface ConnectionContext {
 	readonly rateLimit: number;
 	readonly topics: TopicChannels;
 	readonly deviceQueue: DeviceQueue;
+	readonly heldBatches: HeldBatches;
 	/** Returns the join handler for a topic. */
 	handlerOf(topic: Topic): JoinHandler | undefined;
 	/** Called when a connection has closed. */
@@ -55,6 +57,9 @@ const BURST_BYTES = 262_144;
 const BURST_MS = 100;
 const FRAME_BYTES = 400;
 
+/** If this many bytes had to wait, the read of 64 KiB was probably full, and more are waiting in the kernel. */
+const FULL_READ_BYTES = 49_152;
+
 /** A larger frame is parsed over several turns of the event loop. */
 const SLICED_BYTES = 262_144;
 
@@ -66,7 +71,7 @@ const SLICED_BYTES = 262_144;
  * 2. Frames are handled in order, and all frames that have arrived are handled before the connection ends.
  * 3. Reading pauses if a client does not read its replies, so its send buffer stays near {@link MAX_UNREAD_BYTES}.
  */
-export class Connection implements ConnListener, ConnectionInfo {
+export class Connection implements BatchHolder, ConnListener, ConnectionInfo {
 	readonly identity: Identity;
 	readonly slot: Handshake["slot"];
 	readonly serializer: SerializerVersion;
@@ -77,12 +82,17 @@ export class Connection implements ConnListener, ConnectionInfo {
 	lastActivity: number;
 	/** The time of `lastActivity`, in ms since 1970. */
 	#arrived = 0;
+	waitingSince: number | undefined;
 	readonly #conn: Conn;
 	readonly #context: ConnectionContext;
 	readonly #channels: ConnectionChannels;
 	readonly #bucket: TokenBucket;
 	/** Created when a frame first has to wait. */
 	#backlog: FrameBacklog | undefined;
+	/** A batch that waits for those of other connections. Anything that follows it releases it first. */
+	#held: { readonly bytes: Buffer; readonly arrived: number } | undefined;
+	/** Size of the frames that have waited since the connection last asked for its turn. */
+	#waitedBytes = 0;
 	#burstBytes = 0;
 	#burstAt = 0;
 	#closed = false;
@@ -168,22 +178,46 @@ export class Connection implements ConnListener, ConnectionInfo {
 	}
 
 	text(bytes: Buffer): void {
-		if (this.#context.deviceQueue.isActive && this.busy === undefined) this.#awaitTurn();
-		if (this.busy === undefined) return this.#text(bytes);
+		this.release();
+		const { isActive } = this.#context.deviceQueue;
+		if (isActive && this.busy === undefined) this.#awaitTurn();
+		if (this.busy === undefined) return isActive ? this.#text(bytes) : this.#holdOrHandle(bytes);
 		const copy = Buffer.from(bytes);
-		this.#backlog!.run(() => this.#text(copy));
+		const arrived = this.#arrived;
+		this.#waitedBytes += bytes.length;
+		this.#backlog!.run(() => (isActive ? this.#textSince(copy, arrived) : this.#text(copy)));
+	}
+
+	release(): void {
+		const held = this.#held;
+		if (held === undefined) return;
+		this.#held = undefined;
+		this.#textSince(held.bytes, held.arrived);
+	}
+
+	#holdOrHandle(bytes: Buffer): void {
+		if (!this.#context.heldBatches.admit(this, bytes)) return this.#text(bytes);
+		this.#held = { bytes: Buffer.from(bytes), arrived: this.#arrived };
 	}
 
 	#awaitTurn(): void {
-		const { queueWindowMs } = this.#channels;
-		if (queueWindowMs === 0) return;
-		const turn = this.#context.deviceQueue.turn(queueWindowMs);
+		const hasBacklog = this.#waitedBytes >= FULL_READ_BYTES;
+		this.#waitedBytes = 0;
+		const turn = this.#context.deviceQueue.turn(this.#channels.queueLevel, hasBacklog);
 		if (turn !== undefined) this.hold(turn);
+	}
+
+	/** Handles a frame that the server has kept waiting. That wait must not look like an offset of the device's clock. */
+	#textSince(bytes: Buffer, arrived: number): void {
+		this.waitingSince = arrived;
+		this.guarded(() => this.#text(bytes));
+		this.waitingSince = undefined;
 	}
 
 	#text(bytes: Buffer): void {
 		const admitted = this.#bucket.take(this.lastActivity);
-		if (admitted && this.serializer === 2 && this.#channels.feed(bytes, this.#arrived)) return;
+		const arrived = this.waitingSince ?? this.#arrived;
+		if (admitted && this.serializer === 2 && this.#channels.feed(bytes, arrived)) return;
 		const batch = admitted && bytes.length <= SLICED_BYTES ? this.#channels.scanBatch(bytes) : undefined;
 		if (batch === undefined) this.#decode(bytes, admitted);
 		else this.guarded(() => this.#dispatch(batch, bytes.length, admitted));
@@ -207,6 +241,7 @@ export class Connection implements ConnListener, ConnectionInfo {
 	}
 
 	binary(bytes: Buffer): void {
+		this.release();
 		if (this.busy === undefined) this.#binary(bytes);
 		else this.#backlog!.run(() => this.#binary(bytes));
 	}
@@ -219,6 +254,7 @@ export class Connection implements ConnListener, ConnectionInfo {
 
 	/** Closes all channels after the socket has closed. */
 	closed(): void {
+		this.release();
 		if (this.busy === undefined) this.#end();
 		else this.#backlog!.run(() => this.#end());
 	}

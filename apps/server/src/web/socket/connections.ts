@@ -12,6 +12,7 @@ import type { RefusalCause, RefusalLog } from "../http/refusal-log.ts";
 import { TopicChannels } from "./channels/topic-channels.ts";
 import { Connection, type ConnectionContext, type Handshake } from "./connection.ts";
 import type { DeviceQueue } from "./device-queue.ts";
+import { HeldBatches } from "./fast-path/held-batches.ts";
 import type { Conn } from "./transports/conn.ts";
 
 /** Minimum interval between warnings about the connection limit, in ms. */
@@ -52,6 +53,7 @@ export interface Admitted extends Handshake {
 
 /** Admits and tracks the Phoenix connections of all transports. */
 export class Connections {
+	readonly heldBatches: HeldBatches;
 	readonly #context: ConnectionsContext;
 	readonly #connectionContext: ConnectionContext;
 	readonly #open = new Map<Connection, Release>();
@@ -61,7 +63,9 @@ export class Connections {
 	constructor(context: ConnectionsContext) {
 		this.#context = context;
 		const { deviceQueue, channels, clock, log, rateLimit } = context;
+		this.heldBatches = new HeldBatches(clock);
 		this.#connectionContext = {
+			heldBatches: this.heldBatches,
 			clock,
 			log,
 			rateLimit,

@@ -3,7 +3,7 @@ import { systemClock } from "@sensocto/supervision";
 import { expect, it } from "vitest";
 import { DeviceQueue } from "./device-queue.ts";
 
-const [FOCUSED, VISIBLE] = [25, 100];
+const [FOCUSED, VISIBLE, UNWATCHED] = [0, 1, 2];
 
 /** A queue on the real event loop, on which time passes only while a frame is handled. */
 class Rig {
@@ -13,13 +13,13 @@ class Rig {
 	readonly queue = new DeviceQueue({ ...systemClock, monotonic: () => this.now }, () => this.isSaturated);
 
 	/** Receives frames that take 5 ms each. */
-	receive(name: string, windowMs: number, count = 1) {
+	receive(name: string, level: number, count = 1, hasBacklog = false) {
 		for (let n = 0; n < count; n++) {
 			const handle = () => {
 				this.handled.push(`${name}${n}`);
 				this.now += 5;
 			};
-			const turn = this.queue.turn(windowMs);
+			const turn = this.queue.turn(level, hasBacklog);
 			// A connection needs several microtasks to get to its frames.
 			if (turn === undefined) handle();
 			else void turn.then().then().then(handle);
@@ -48,27 +48,46 @@ it("handles a short turn's frames immediately", async () => {
 	}
 });
 
-it("handles a backlog completely and in order, for 10 ms per turn, also after the saturation has ended", async () => {
+it("handles a backlog completely and in order, in short turns, also after the saturation has ended", async () => {
 	const rig = new Rig();
 	rig.receive("v", VISIBLE, 40);
-	expect(await rig.drain()).toEqual(Array(19).fill(2));
+	expect(Math.max(...(await rig.drain()))).toBeLessThanOrEqual(4);
 	expect(rig.handled).toEqual(Array.from({ length: 40 }, (_, n) => `v${n}`));
 });
 
-it("prefers focused sensors, but gives the others a fifth of the time", async () => {
+it("never queues focused sensors, and gives visible ones more time than unwatched ones", async () => {
 	const rig = new Rig();
-	rig.receive("v", VISIBLE, 42);
+	rig.receive("u", UNWATCHED, 40);
+	rig.receive("v", VISIBLE, 40);
 	rig.receive("f", FOCUSED, 40);
+	expect(rig.handled).toHaveLength(42);
+	expect(rig.queue.waitMs).toBe(200);
 	await rig.drain();
-	const kinds = rig.handled.map(([kind]) => kind).join("");
-	expect(kinds).toBe(`vv${"fvfff".repeat(10)}${"v".repeat(30)}`);
+	expect(rig.handled.slice(42, 49)).toEqual(["v0", "v1", "u2", "v2", "v3", "u3", "v4"]);
+	expect(rig.queue.waitMs).toBe(0);
 });
 
-it("reports the wait of the oldest frame, and makes up for other work that takes long", async () => {
+it.each([
+	[VISIBLE, 3_100],
+	[UNWATCHED, 10_300],
+])("keeps up with level %i within %i ms if it needs as much time as the other work", async (level, maxMs) => {
 	const rig = new Rig();
-	rig.receive("v", VISIBLE, 40);
-	rig.now += 200;
-	expect(rig.queue.waitMs).toBe(200);
-	expect((await rig.drain())[0]).toBe(10);
-	expect(rig.queue.waitMs).toBe(0);
+	for (let turn = 0; turn < 400; turn++) {
+		rig.receive("d", level, 20);
+		rig.now += 100;
+		await setImmediate();
+		expect(rig.queue.waitMs).toBeLessThanOrEqual(maxMs);
+	}
+	await rig.drain();
+	expect(rig.handled).toHaveLength(8_000);
+});
+
+it("lets a visible gateway continue with its backlog, without hiding the wait of the others", async () => {
+	const rig = new Rig();
+	rig.receive("v", VISIBLE, 4);
+	rig.now += 30;
+	rig.receive("gateway", VISIBLE, 1, true);
+	expect(rig.queue.waitMs).toBe(30);
+	await rig.drain();
+	expect(rig.handled).toEqual(["v0", "v1", "gateway0", "v2", "v3"]);
 });

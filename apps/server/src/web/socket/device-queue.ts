@@ -1,11 +1,14 @@
 import type { Clock } from "@sensocto/supervision";
-import { DELIVERY_WINDOWS_MS, WATCHED } from "../../domain/delivery/topics/delivery-class.ts";
+import { WATCHED, type WatchLevel } from "../../domain/delivery/topics/delivery-class.ts";
 
-/** Time in ms for which devices' frames are handled in one turn of the event loop. */
+/** Time in ms for which devices' frames are handled in one turn of the event loop, unless they have waited long. */
 const SLICE_MS = 10;
 
-/** The queue gets at least this fraction of the time of other work, and background devices of the time of focused ones. */
-const MIN_SHARE = 0.25;
+/**
+ * In each turn, a level may use this fraction of the time that its oldest frame has waited. The wait therefore settles
+ * where the level keeps up, and costs the focused sensors no more time than that needs.
+ */
+const CATCH_UP = { visible: 1 / 30, unwatched: 1 / 100 } as const;
 
 interface Waiting {
 	/** Monotonic time in ms. */
@@ -14,7 +17,7 @@ interface Waiting {
 }
 
 /**
- * Handles devices' frames in short slices while the event loop is saturated, and those of focused sensors first.
+ * Handles devices' frames in short slices while the event loop is saturated. Those of focused sensors never wait.
  *
  * Without it, one turn of a saturated loop reads the backlog of every socket, which takes seconds. Node accepts only one
  * connection per turn, and each step of a database query needs a turn too.
@@ -22,15 +25,13 @@ interface Waiting {
  * Invariants:
  * 1. Nothing waits unless the loop is saturated and the slice is used up, or earlier frames still wait. No frame is dropped.
  * 2. A connection has at most one entry, and does not read while it waits. Its backlog stays in the kernel.
- * 3. Focused and background connections each proceed in the order of their arrival, and neither kind starves.
+ * 3. Visible and unwatched connections each get time in every turn.
  */
 export class DeviceQueue {
 	readonly #clock: Clock;
 	readonly #isSaturated: () => boolean;
-	readonly #focused: Waiting[] = [];
-	readonly #background: Waiting[] = [];
-	/** Time that the background connections may use before the next focused one, in ms. */
-	#creditMs = 0;
+	readonly #visible: Waiting[] = [];
+	readonly #unwatched: Waiting[] = [];
 	/** Monotonic time in ms of the first frame in this turn of the event loop. */
 	#turnStartedAt: number | undefined;
 	#isServing = false;
@@ -47,26 +48,30 @@ export class DeviceQueue {
 
 	/** How long the oldest frame has waited, in ms. */
 	get waitMs(): number {
-		const now = this.#clock.monotonic();
-		return now - Math.min(this.#focused[0]?.since ?? now, this.#background[0]?.since ?? now);
+		return Math.max(this.#waitOf(this.#visible), this.#waitOf(this.#unwatched));
 	}
 
 	/**
 	 * Resolves when a connection may handle the frames that it has read. Undefined if it may do so now.
 	 *
-	 * @param windowMs the shortest delivery window of its sensors.
+	 * @param level that of its most closely watched sensor.
+	 * @param hasBacklog whether more bytes wait than one read takes. If it is visible, it then keeps its place at the front,
+	 * because one read per round would limit a gateway's throughput.
 	 */
-	turn(windowMs: number): Promise<void> | undefined {
+	turn(level: WatchLevel, hasBacklog: boolean): Promise<void> | undefined {
+		if (level === WATCHED.focus) return undefined;
 		if (!this.#isServing && this.#elapsedInTurnMs() < SLICE_MS) return undefined;
-		const waiting = windowMs <= DELIVERY_WINDOWS_MS[WATCHED.focus] ? this.#focused : this.#background;
+		const now = this.#clock.monotonic();
 		return new Promise((proceed) => {
-			waiting.push({ since: this.#clock.monotonic(), proceed });
+			if (level === WATCHED.background) this.#unwatched.push({ since: now, proceed });
+			else if (hasBacklog) this.#visible.unshift({ since: this.#visible[0]?.since ?? now, proceed });
+			else this.#visible.push({ since: now, proceed });
 			if (!this.#isServing) void this.#serve();
 		});
 	}
 
-	get #isEmpty(): boolean {
-		return this.#focused.length + this.#background.length === 0;
+	#waitOf([oldest]: readonly Waiting[]): number {
+		return oldest === undefined ? 0 : this.#clock.monotonic() - oldest.since;
 	}
 
 	#elapsedInTurnMs(): number {
@@ -81,27 +86,22 @@ export class DeviceQueue {
 	}
 
 	async #serve(): Promise<void> {
-		const clock = this.#clock;
 		this.#isServing = true;
-		while (!this.#isEmpty) {
-			const yieldedAt = clock.monotonic();
-			await new Promise<void>((resolve) => clock.setTimeout(resolve, 0));
-			const otherWorkMs = clock.monotonic() - yieldedAt;
-			const end = clock.monotonic() + Math.max(SLICE_MS, MIN_SHARE * otherWorkMs);
-			do await this.#serveNext();
-			while (!this.#isEmpty && clock.monotonic() < end);
+		while (this.#visible.length + this.#unwatched.length > 0) {
+			await new Promise<void>((resolve) => this.#clock.setTimeout(resolve, 0));
+			await this.#serveSlice(this.#visible, CATCH_UP.visible);
+			await this.#serveSlice(this.#unwatched, CATCH_UP.unwatched);
 		}
 		this.#isServing = false;
 	}
 
-	async #serveNext(): Promise<void> {
-		const isContested = this.#focused.length > 0 && this.#background.length > 0;
-		const isBackground = isContested ? this.#creditMs > 0 : this.#focused.length === 0;
-		const startedAt = this.#clock.monotonic();
-		(isBackground ? this.#background : this.#focused).shift()?.proceed();
-		// The connection handles its frames in microtasks, which all run before this callback.
-		await new Promise<void>((resolve) => process.nextTick(resolve));
-		const usedMs = this.#clock.monotonic() - startedAt;
-		if (isContested) this.#creditMs += isBackground ? -usedMs : MIN_SHARE * usedMs;
+	async #serveSlice(waiting: Waiting[], catchUp: number): Promise<void> {
+		if (waiting.length === 0) return;
+		const end = this.#clock.monotonic() + Math.max(SLICE_MS / 2, catchUp * this.#waitOf(waiting));
+		do {
+			waiting.shift()!.proceed();
+			// The connection handles its frames in microtasks, which all run before this callback.
+			await new Promise<void>((resolve) => process.nextTick(resolve));
+		} while (waiting.length > 0 && this.#clock.monotonic() < end);
 	}
 }

@@ -59,6 +59,37 @@ describe("a viewer's pace", () => {
 		return sink.frames - before;
 	};
 
+	it("does not take the server's own delay for a slow connection, nor the wait of queued devices for that delay", async () => {
+		const load = bench.wires.load.produce("SystemLoadMonitor");
+		await stream(3_000, 20);
+		load.send({ label: "normal", loopDelays: [{ ms: 280 }] });
+		expect(await framesIn(8_000, 300)).toBeGreaterThan(300);
+		load.send({ label: "normal", loopDelays: [{ ms: 5 }], loopDelayP99Ms: 2_000 });
+		await stream(8_000, 300);
+		expect(sink.notices.at(-1)).toMatchObject({ interval_ms: 1_000, reason: "your connection" });
+	});
+
+	it("on a saturated server, is one block a second for each visible stream, in five frames", async () => {
+		bench = new DeliveryBench(10);
+		({ sink, viewer } = bench.viewer("binary"));
+		bench.router.start(bench.scope());
+		const ceilings = { high: 10, medium: 1 };
+		bench.wires.allocation.produce("ResourceArbiter").send({ ...UNCONTENDED, contended: true, ceilings });
+		bench.router.watch(
+			viewer,
+			bench.attributes.map((_, index) => bench.topic(index)),
+			1,
+		);
+		await bench.pass(4_000, () => {
+			time += 25;
+			for (const attribute of bench.attributes) attribute.append(time, 1, 0);
+		});
+		expect(sink.frames).toBe(20);
+		expect([...sink.received.values()].map(({ length }) => length)).toEqual(Array(10).fill(4));
+		await bench.pass(1_000);
+		for (const key of sink.received.keys()) expect(sink.times(key)).toHaveLength(160);
+	});
+
 	it("slows down on a slow connection, notifies the viewer, and recovers within 5 s", async () => {
 		expect(await framesIn(3_000, 20)).toBeGreaterThan(100);
 		await stream(8_000, 300);

@@ -82,9 +82,10 @@ export class ViewerPace {
 	 *
 	 * @param newest sequence number of the last frame sent.
 	 * @param heldMs how long the viewer withheld the acknowledgement after painting.
+	 * @param loopDelayMs how late the server may have read the acknowledgement. This does not count as queueing.
 	 * @returns the delay in ms, or null if the acknowledgement yields no new measurement.
 	 */
-	acked(seq: number, newest: number, at: number, heldMs: number): number | null {
+	acked(seq: number, newest: number, at: number, heldMs: number, loopDelayMs = 0): number | null {
 		if (seq <= this.#acked || seq > newest) return null;
 		this.#acked = seq;
 		this.#waitingSince = seq === newest ? null : at;
@@ -92,7 +93,7 @@ export class ViewerPace {
 		const sentAt = newest - seq < FRAMES ? this.#times[seq % FRAMES]! : Number.NaN;
 		if (Number.isNaN(sentAt)) return null;
 		const delay = Math.max(0, at - sentAt - heldMs);
-		this.#adapt(delay - this.#baseline(delay, at), at);
+		this.#adapt(delay - this.#baseline(delay, at) - loopDelayMs, at);
 		return delay;
 	}
 

@@ -136,6 +136,7 @@ describe("Sensor", () => {
 			pressure: 0.9,
 			bottleneck: "event loop",
 			signals: { "event loop": 0.9 },
+			loopDelayP99Ms: 2_000,
 		} as const;
 		// Together, these send enough to be worth pausing.
 		for (let k = 0; k < 100; k++)

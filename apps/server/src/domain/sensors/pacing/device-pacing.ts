@@ -30,6 +30,8 @@ export interface DevicePacingContext {
 	readonly wires: Wires;
 	readonly modes: ModuleModes;
 	readonly registry: Pick<Registry<SensorRecord>, "active">;
+	/** Has the ids of the sensors with an alarm. */
+	readonly watchers: Pick<ReadonlySet<string>, "has">;
 }
 
 /** Rate in Hz to which a device downsamples a waveform that has no viewers, while the server is overloaded. */
@@ -37,6 +39,9 @@ const SPARSE_HZ = 10;
 
 /** Stands for a batch window that the budget cannot afford. It is longer than any real window, in ms. */
 const UNAFFORDABLE_MS = 2 ** 24;
+
+/** The longest window of a sensor that may not be paused, in ms. A longer one could overflow its buffer, as a pause can. */
+export const MAX_UNPAUSED_MS: number = 1_000 / RATE_BOUNDS.none.max;
 
 /** Maximum number of cached paces. There is one for each combination of window, level and load. */
 const MAX_PACES = 2_048;
@@ -113,7 +118,10 @@ export class DevicePacing {
 
 	#mayPause(record: SensorRecord): boolean {
 		const load = this.#context.wires.load.latest;
-		return (load?.injected === true && load.label === "critical") || this.#relief.helps(record);
+		if (load?.injected === true && load.label === "critical") return true;
+		// A pause would hold back the samples that an alarm checks.
+		if (this.#context.watchers.has(record.id) && load?.memoryProtection !== true) return false;
+		return this.#relief.helps(record);
 	}
 
 	*#unviewed(): Generator<SensorRecord> {
@@ -130,7 +138,8 @@ export class DevicePacing {
 		const load = wires.load.latest;
 		const isTable = load?.injected === true || load?.memoryProtection === true;
 		if (allocation === undefined || isTable || modes.of("ResourceArbiter") !== "on") return undefined;
-		return windowMs(allocation, streamOf(record, attention));
+		const offeredMs = windowMs(allocation, streamOf(record, attention));
+		return this.#mayPause(record) ? offeredMs : Math.min(offeredMs, MAX_UNPAUSED_MS);
 	}
 }
 

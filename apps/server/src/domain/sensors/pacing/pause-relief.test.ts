@@ -2,13 +2,13 @@ import { expect, it, onTestFinished } from "vitest";
 import type { LoadReading } from "../../../bio/wires.ts";
 import { at, liveSensors, TestDevice } from "../testing/live-sensors.ts";
 
-const BUSY = { signals: { "event loop": 0.95 } };
-const STARVED = { signals: { "event loop": 0.02, ingress: 1 } };
+const BUSY = { signals: { "event loop": 0.95 }, loopDelayP99Ms: 2_000 };
+const STARVED = { signals: { "event loop": 0.02, ingress: 1 }, loopDelayP99Ms: 2_000 };
 const LOW_MEMORY = { signals: {}, memoryProtection: true };
 
 /** Starts one sensor per rate in Hz. */
 async function setUp(rates: number[]) {
-	const { clock, join, root, wires } = await liveSensors();
+	const { clock, join, root, watchers, wires } = await liveSensors();
 	onTestFinished(() => root.stop());
 	const records = await Promise.all(rates.map((_, index) => join(`s${index}`, new TestDevice())));
 	for (const [index, rate] of rates.entries()) {
@@ -24,7 +24,7 @@ async function setUp(rates: number[]) {
 		await clock.advance(10_000);
 		return rates.filter((_, index) => records[index]!.sensor!.sentPace.paused);
 	};
-	return { clock, pausedAt, first: records[0]! };
+	return { clock, pausedAt, watchers, wires, first: records[0]! };
 }
 
 it.each([BUSY, STARVED, LOW_MEMORY])(
@@ -47,6 +47,26 @@ it.each([BUSY, LOW_MEMORY])(
 		expect(await pausedAt(STARVED)).toEqual([]);
 	},
 );
+
+it("starts a pause only on a server that has fallen behind, and ends it once there is time to spare", async () => {
+	const { pausedAt } = await setUp(Array(12).fill(500));
+	const keepingUp = { ...BUSY, loopDelayP99Ms: 300 };
+	expect(await pausedAt(keepingUp)).toHaveLength(0);
+	expect(await pausedAt(BUSY)).toHaveLength(12);
+	expect(await pausedAt(keepingUp)).toHaveLength(12);
+	expect(await pausedAt({ ...keepingUp, signals: { "event loop": 0.8 } })).toHaveLength(0);
+});
+
+it("neither pauses a sensor with an alarm nor lengthens its window, unless memory is short", async () => {
+	const { first, pausedAt, watchers, wires } = await setUp(Array(12).fill(500));
+	watchers.set(first.id, []);
+	wires.allocation
+		.produce("ResourceArbiter")
+		.send({ epoch: 1, lambda: 0, pauseBelow: Infinity, contended: true, reason: "" });
+	expect(await pausedAt(BUSY)).toHaveLength(11);
+	expect(first.sensor!.config).toMatchObject({ paused: false, recommended_batch_window: 5_000 });
+	expect(await pausedAt(LOW_MEMORY)).toHaveLength(12);
+});
 
 it.each([false, true])(
 	"estimates the loss of a pause unless the device reports it (%s)",

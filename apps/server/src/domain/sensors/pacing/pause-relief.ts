@@ -10,19 +10,28 @@ const STRUCTURED_WEIGHT = 20;
 /** Below this event loop utilisation, the server keeps up with its work, and delays have another cause. */
 const BUSY_USE = 0.5;
 
+/** The server has fallen behind if frames wait for this many ms. A load level alone does not show that. */
+export const BEHIND_MS = 2_000;
+
+/** Above this mean utilisation, the event loop has no time for the samples that paused devices have buffered. */
+const FULL_USE = 0.9;
+
 /** How long a decision to allow pauses is kept, in ms. The pause itself lowers the load. */
 const HOLD_MS = 10_000;
 
 /**
  * Decides which sensors would relieve the server by pausing.
  *
- * 1. None would unless the event loop is busy or memory is short.
+ * 1. None would unless memory is short, or the event loop is busy and has fallen behind. They then would until the loop
+ *    has time to spare.
  * 2. The slowest sensors, whose traffic is negligible in total, never would.
  */
 export class PauseRelief {
 	readonly #candidates: () => Iterable<SensorRecord>;
 	#minRate = Number.POSITIVE_INFINITY;
 	#heldUntil = Number.NEGATIVE_INFINITY;
+	/** The event loop's utilisation in each reading since the last decision. */
+	readonly #uses: number[] = [];
 
 	/** @param candidates Returns the connected sensors that may be paused. */
 	constructor(candidates: () => Iterable<SensorRecord>) {
@@ -30,11 +39,17 @@ export class PauseRelief {
 	}
 
 	/** Applies a load reading at a monotonic time in ms. Returns whether the decision may have changed. */
-	observe({ memoryProtection, signals }: LoadReading, at: number): boolean {
+	observe({ loopDelayP99Ms, memoryProtection, signals }: LoadReading, at: number): boolean {
+		const use = signals["event loop"] ?? 0;
+		this.#uses.push(use);
 		if (at < this.#heldUntil) return false;
 		const before = this.#minRate;
+		const uses = this.#uses.splice(0);
+		const meanUse = uses.reduce((sum, each) => sum + each) / uses.length;
+		const isBehind = use >= BUSY_USE && loopDelayP99Ms >= BEHIND_MS;
+		const isStillFull = Number.isFinite(before) && meanUse >= FULL_USE;
 		this.#minRate = Number.POSITIVE_INFINITY;
-		if (memoryProtection || (signals["event loop"] ?? 0) >= BUSY_USE) {
+		if (memoryProtection || isBehind || isStillFull) {
 			this.#minRate = this.#lowestRateToPause();
 			this.#heldUntil = at + HOLD_MS;
 		}

@@ -9,6 +9,7 @@ import {
 	type Topic,
 	wireReason,
 } from "@sensocto/protocol";
+import { WATCHED, type WatchLevel } from "../../../domain/delivery/topics/delivery-class.ts";
 import { STEP_SAMPLES } from "../../../domain/sensors/live/frame-reader.ts";
 import { ILL_FORMED, isWellFormed } from "../../../infrastructure/database/storable-json.ts";
 import type { Connection, ConnectionContext } from "../connection.ts";
@@ -51,8 +52,10 @@ export class ConnectionChannels {
 	#fedAt = 0;
 	#pendingBytes = 0;
 	#closed = false;
-	/** Whether an event has ever had a reply, for which the client may wait. */
+	/** Whether an event has ever had a reply, for which the client may wait. Numbered batches do not count. */
 	#hasReplied = false;
+	/** Whether a channel has received an event. Until then, the client is still joining. */
+	#hasEvents = false;
 
 	constructor(connection: Connection, context: ConnectionContext) {
 		this.#connection = connection;
@@ -66,19 +69,21 @@ export class ConnectionChannels {
 
 	/** How long the connection's frames may wait before they are read, in ms: the minimum over its channels. */
 	get maxReadDelayMs(): number {
-		return this.#shortest("maxReadDelayMs");
-	}
-
-	/** The shortest delivery window of the connection's sensors in ms, or 0 if its frames must not be queued. */
-	get queueWindowMs(): number {
-		return this.#shortest("queueWindowMs");
-	}
-
-	#shortest(delay: "maxReadDelayMs" | "queueWindowMs"): number {
 		if (this.#hasReplied) return 0;
 		let ms = Number.POSITIVE_INFINITY;
-		for (const { channel } of this.#links.values()) ms = Math.min(ms, channel?.[delay] ?? 0);
+		for (const { channel } of this.#links.values()) ms = Math.min(ms, channel?.maxReadDelayMs ?? 0);
 		return Number.isFinite(ms) ? ms : 0;
+	}
+
+	/** The level at which the connection's frames are queued: the most urgent one of its channels. */
+	get queueLevel(): WatchLevel {
+		if (this.#hasReplied || !this.#hasEvents) return WATCHED.focus;
+		let level = WATCHED.background;
+		for (const { channel } of this.#links.values()) {
+			const own = channel?.queueLevel ?? WATCHED.focus;
+			if (own < level) level = own;
+		}
+		return level;
 	}
 
 	/**
@@ -160,7 +165,8 @@ export class ConnectionChannels {
 			this.#crash(link, error);
 			return;
 		}
-		this.#hasReplied ||= reply !== null;
+		this.#hasEvents = true;
+		this.#hasReplied ||= reply !== null && !isNumberedBatch(message);
 		if (reply !== null) this.#connection.reply(link.joinRef, message.ref, message.topic, reply);
 		else this.#learn(link, message);
 	}
@@ -324,6 +330,11 @@ function textError({ id, kind }: Topic, { payload }: Message): SensoctoError | u
 	if (kind === "sensor" || kind === "connector" || (id.isWellFormed() && isWellFormed(payload)))
 		return undefined;
 	return new SensoctoError("invalid_payload", { received: ILL_FORMED });
+}
+
+/** A device keeps several such batches in flight, so it does not wait for each reply. */
+function isNumberedBatch({ event, payload }: Message): boolean {
+	return event === "measurements_batch" && isRecord(payload) && "seq" in payload;
 }
 
 /** Builds the error reply for an unknown topic. Its `reason` is the one that deployed clients expect. */

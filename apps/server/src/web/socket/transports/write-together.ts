@@ -4,6 +4,8 @@ import type { Socket } from "node:net";
 const HELD_BYTES = 65_536;
 
 let held = new Set<Socket>();
+/** Whether {@link writeSoon} has scheduled a write. */
+let isDue = false;
 
 /**
  * Corks a socket until the end of the current event loop turn, so that its writes take one system call. Examples: a
@@ -36,7 +38,14 @@ export function writeNow(socket: Socket): void {
 	if (held.delete(socket)) socket.uncork();
 }
 
+/** Writes the held frames after the current callback. The end of a busy turn comes only after every socket is read. */
+export function writeSoon(): void {
+	if (!isDue) process.nextTick(writeHeld);
+	isDue = true;
+}
+
 function writeHeld(): void {
+	isDue = false;
 	for (const socket of held) socket.uncork();
 	// Replace the set. Clearing a long-lived set creates old-generation garbage, which only a full collection frees.
 	held = new Set();

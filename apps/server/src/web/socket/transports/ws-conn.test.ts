@@ -96,6 +96,14 @@ async function write(client: Socket, bytes: Buffer): Promise<void> {
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 describe("WsConn", () => {
+	it("writes a viewer's frame before the event loop reads further sockets", async () => {
+		await open();
+		conns[0]!.pushBinary(new Uint8Array(4), Buffer.alloc(100));
+		expect(conns[0]!.bufferedBytes).toBeGreaterThan(0);
+		await new Promise((resolve) => process.nextTick(resolve));
+		expect(conns[0]!.bufferedBytes).toBe(0);
+	});
+
 	it("separates fragmented input from many connections that share one read buffer", async () => {
 		const sent = ["a", "b", "c"].map((name) => ({
 			name,

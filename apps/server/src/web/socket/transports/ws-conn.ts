@@ -6,7 +6,7 @@ import { readShared } from "../fast-path/shared-reads.ts";
 import { TextFrameReader, type TextFrameSinks } from "../fast-path/text-frame-reader.ts";
 import type { Conn, ConnListener } from "./conn.ts";
 import { RoundTrips } from "./round-trips.ts";
-import { writeIfFull, writeNow, writeTogether } from "./write-together.ts";
+import { writeIfFull, writeNow, writeSoon, writeTogether } from "./write-together.ts";
 
 /** Frames up to this size are copied into one buffer, which is faster than passing several buffers to the OS. */
 const COPIED_BYTES = 1_024;
@@ -140,6 +140,7 @@ export class WsConn implements ByteSink, Conn, TextFrameSinks {
 		const length = headBytes + body.length + tail.length;
 		const start = this.#begin(TEXT_FINAL, length <= COPIED_BYTES ? length : headBytes, length);
 		if (start === null) return;
+		writeSoon();
 		if (length <= COPIED_BYTES) {
 			const first = start.length - length;
 			start.write(head, first);
@@ -158,6 +159,7 @@ export class WsConn implements ByteSink, Conn, TextFrameSinks {
 	pushBinary(head: Uint8Array, body: Buffer): void {
 		const start = this.#begin(BINARY_FINAL, head.length, head.length + body.length);
 		if (start === null) return;
+		writeSoon();
 		start.set(head, start.length - head.length);
 		this.#socket.write(start);
 		this.#socket.write(body);
