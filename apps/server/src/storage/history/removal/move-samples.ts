@@ -93,6 +93,7 @@ export async function moveBack(
 	{ from, to }: { from: number; to: number },
 	obtain: FetchFile,
 ): Promise<void> {
+	await lockHours(client, [from]);
 	const { rows: twice } = await client.query<{ day: Date }>(
 		"select day from history_files where series_id = any($1::int[]) group by day having count(*) > 1",
 		[[from, to]],
@@ -126,8 +127,17 @@ export async function moveBack(
 	await deleteSeries(client, [from]);
 }
 
+/** Waits for any merge of these series, and prevents the next. A merge replaces the chunks of an hour under its row's lock. */
+async function lockHours(client: pg.ClientBase, ids: readonly number[]): Promise<void> {
+	await client.query(
+		"select from history_hours where series_id = any($1::int[]) order by series_id, hour for update",
+		[ids],
+	);
+}
+
 /** Deletes all history of these series. */
 export async function deleteSeries(client: pg.ClientBase, ids: readonly number[]): Promise<void> {
+	await lockHours(client, ids);
 	for (const table of [
 		"sensor_attribute_chunks",
 		"sensor_attribute_rollups",

@@ -1,5 +1,5 @@
 import { systemClock } from "@sensocto/supervision";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { silentLogger } from "../../../infrastructure/database/temporary-database.ts";
 import { uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
 import { processHours } from "../hours/process-hours.ts";
@@ -50,7 +50,7 @@ async function stage(id: string, from = START) {
 		newId: () => uuidV7(Date.now()),
 		attributes: [{ key, attributeId: "x" }],
 	};
-	return { staged, sensor };
+	return { handle, staged, sensor };
 }
 
 const read = async () =>
@@ -132,3 +132,34 @@ it("rebuilds the rollups of an hour that receives a second import", async () => 
 		{ level: 3_600, n: [20] },
 	]);
 });
+
+it.for(["delete from sensor_attribute_chunks", "commit"])(
+	"adopts all samples while a merge of their hour is about to %s",
+	async (statement) => {
+		const sensorId = uuidV7(Date.now());
+		const first = await stage(`${sensorId}-first`, START - 7_200_000);
+		await first.staged.adopt([{ ...first.sensor, sensorId }], async () => {});
+		const { handle, sensor, staged } = await stage(sensorId);
+		// Each read stores a chunk, and a merge rewrites only an hour that has several.
+		await Array.fromAsync(staged.read(sensor.attributes[0]));
+		handle.append(START + 10_000, 10);
+		await Array.fromAsync(staged.read(sensor.attributes[0]));
+		const [{ id }] = await history.rows("select max(series_id) as id from sensor_attributes");
+		const waiting = () => history.rows("select from pg_locks where not granted");
+		const client = await history.temporary.get().pool.connect();
+		onTestFinished(() => client.release(true));
+		let adoption: Promise<void> | undefined;
+		const query = (text, values) => {
+			if (!String(text).startsWith(statement)) return client.query(text, values);
+			adoption = staged.adopt([{ ...sensor, sensorId }], async () => {});
+			return expect
+				.poll(waiting, { timeout: 20_000 })
+				.not.toEqual([])
+				.then(() => client.query(text, values));
+		};
+		expect(await processHours({ query }, { hour: START, seriesIds: [id] })).toBe(1);
+		await adoption;
+		const range = { sensorId, attributeId: "x", fromMs: START, toMs: START + 60_000, maxPoints: 1_000 };
+		expect((await new HistoryReader(history.temporary).read(range))?.v).toHaveLength(11);
+	},
+);
