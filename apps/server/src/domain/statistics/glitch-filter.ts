@@ -4,11 +4,11 @@ import type { TimeRange } from "../../storage/history/read/stored-hours.ts";
 import {
 	isReset,
 	type MeterKind,
+	MIN_DAY_MS,
 	REACH_MS,
 	READINGS_PER_SLICE,
 	type Readings,
 	risesBeside,
-	SHORTEST_DAY_MS,
 	typicalOf,
 } from "./meter-readings.ts";
 import { ResetSchedule, type Timing } from "./reset-schedule.ts";
@@ -135,7 +135,7 @@ export class GlitchFilter {
 		const { values } = this.#readings;
 		const wasRising = values[index - 1]! > values[index - 2]!;
 		const isStill = values[index + 1] === values[index];
-		return wasRising && isStill && this.#schedule.distanceMs(index, -1) < SHORTEST_DAY_MS;
+		return wasRising && isStill && this.#schedule.distanceMs(index, -1) < MIN_DAY_MS;
 	}
 
 	/** Returns the first of the next few readings that is at least `min`, and below `limit`. */

@@ -3,9 +3,9 @@ import type { TimeRange } from "../../storage/history/read/stored-hours.ts";
 import {
 	countWhile,
 	type MeterKind,
+	MIN_DAY_MS,
 	type Readings,
 	risesBeside,
-	SHORTEST_DAY_MS,
 	typicalOf,
 } from "./meter-readings.ts";
 
@@ -40,7 +40,7 @@ export function isDoubtfulGap(
 		return !isUsual || !isShortEnough || risesInSleep(readings, index);
 	}
 	// A whole day can lie between two readings, whatever they show.
-	if (to - from >= SHORTEST_DAY_MS) return true;
+	if (to - from >= MIN_DAY_MS) return true;
 	if (value < level) {
 		// A reading shortly before the boundary shows the total, however late the next one comes.
 		const boundary = from <= period.from ? period.from : period.to;

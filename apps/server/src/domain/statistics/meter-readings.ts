@@ -13,8 +13,8 @@ export interface Readings {
 export const READINGS_PER_SLICE = 8_192;
 
 /** The lengths of a day at the changes of summer time. */
-export const SHORTEST_DAY_MS = DAY_MS - HOUR_MS;
-export const LONGEST_DAY_MS = DAY_MS + HOUR_MS;
+export const MIN_DAY_MS = DAY_MS - HOUR_MS;
+export const MAX_DAY_MS = DAY_MS + HOUR_MS;
 
 /** How far a rule looks from a reading. A meter that is read once a day needs several days. */
 export const REACH_MS = 3 * DAY_MS;

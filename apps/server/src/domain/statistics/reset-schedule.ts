@@ -1,5 +1,5 @@
 import { MINUTE_MS } from "@sensocto/protocol";
-import { isReset, LONGEST_DAY_MS, type Readings, SHORTEST_DAY_MS } from "./meter-readings.ts";
+import { isReset, MAX_DAY_MS, MIN_DAY_MS, type Readings } from "./meter-readings.ts";
 
 /** How far a device's midnight may be from the true one. A guess. */
 const CLOCK_ERROR_MS = 10 * MINUTE_MS;
@@ -24,7 +24,7 @@ export class ResetSchedule {
 	/** Returns `extra` if another fall is less than a day away, and `daily` if one is a day away or this one is at midnight. */
 	timingOf(index: number): Timing {
 		const nearestMs = Math.min(this.distanceMs(index, -1), this.distanceMs(index, 1));
-		if (nearestMs < SHORTEST_DAY_MS) return "extra";
+		if (nearestMs < MIN_DAY_MS) return "extra";
 		if (Number.isFinite(nearestMs)) return "daily";
 		const { times } = this.#readings;
 		const dateBefore = this.#dates.format(times[index - 1]! - CLOCK_ERROR_MS);
@@ -37,7 +37,7 @@ export class ResetSchedule {
 		for (let other = index + direction; other > 0 && other < times.length; other += direction) {
 			const first = Math.min(index, other);
 			const last = Math.max(index, other);
-			if (times[last - 1]! - times[first]! > LONGEST_DAY_MS) break;
+			if (times[last - 1]! - times[first]! > MAX_DAY_MS) break;
 			if (this.isFall(other)) return times[last]! - times[first - 1]!;
 		}
 		return Number.POSITIVE_INFINITY;

@@ -1,6 +1,6 @@
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "@sensocto/protocol";
 import type { TimeRange } from "../../storage/history/read/stored-hours.ts";
-import { countWhile, LONGEST_DAY_MS, type Readings } from "./meter-readings.ts";
+import { countWhile, MAX_DAY_MS, type Readings } from "./meter-readings.ts";
 
 /** Days are compared in slots of this length. */
 const SLOT_MS = 30 * MINUTE_MS;
@@ -38,7 +38,7 @@ export function usualChanges({ times, values }: Readings, from: number, to: numb
 	const changes = NEIGHBOURS.days.flatMap((days) => {
 		const before = countWhile(times, (time) => time <= from + days * DAY_MS) - 1;
 		const after = countWhile(times, (time) => time < to + days * DAY_MS);
-		return times[after]! - times[before]! <= LONGEST_DAY_MS ? values[after]! - values[before]! : [];
+		return times[after]! - times[before]! <= MAX_DAY_MS ? values[after]! - values[before]! : [];
 	});
 	return changes.slice(0, NEIGHBOURS.max);
 }
