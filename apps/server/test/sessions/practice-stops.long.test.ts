@@ -3,6 +3,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { uuidV7 } from "../../src/infrastructure/database/uuid-v7.ts";
 import { AUTH_REQUIRED, Caller } from "../harness/access-fixture.ts";
 import { denseSignal, finishedPractice } from "../harness/finished-practice.ts";
+import { SampleStream } from "../harness/live-clients.ts";
 import { queryDatabase } from "../harness/query-database.ts";
 import { TestServer } from "../launch-server.ts";
 
@@ -43,6 +44,29 @@ async function client(kind: "guest" | "user" = "guest") {
 	const first = await practise(person);
 	const isShared = async (device?: string) => (await practise(person, device)).reaches(host);
 	return { first, isShared, person, room };
+}
+
+function merge(guest: Caller, user: Caller): Promise<Response> {
+	const cookie = `sensocto_guest=${guest.token.slice("guest:".length).replace(":", ".")}`;
+	const headers = { authorization: `Bearer ${user.token}`, cookie, origin: server.url };
+	return fetch(`${server.url}/api/me/merge-guest`, { method: "POST", headers });
+}
+
+/** A write of each later transaction of a merge, in order. */
+const MERGE_WRITES = [
+	"update of practice_user_id on rooms",
+	"insert on session_attendees",
+	"update of owner_id on sensors",
+	"update of guest_ids on users",
+];
+
+/** Ends a request at one of its writes, which leaves the database as a crash would. */
+async function failAt(write: string, request: () => Promise<{ status: number }>): Promise<void> {
+	await query(`create function fail() returns trigger language plpgsql as 'begin raise ''failed''; end';
+		create trigger fail before ${write} execute function fail()`);
+	const { status } = await request();
+	await query("drop function fail cascade");
+	expect(status, write).toBeGreaterThanOrEqual(500);
 }
 
 it("keeps a withdrawal through another room's switch, a meeting and a new phone, until the person resumes", async () => {
@@ -98,11 +122,86 @@ it.for([
 	const unshared = await practise(second, "tablet");
 	const later = await practise(person);
 	const [user, guest] = sharer === "user" ? [person, second] : [second, person];
-	const cookie = `sensocto_guest=${guest.token.slice("guest:".length).replace(":", ".")}`;
-	const headers = { authorization: `Bearer ${user.token}`, cookie, origin: server.url };
-	expect((await fetch(`${server.url}/api/me/merge-guest`, { method: "POST", headers })).status).toBe(200);
+	for (const write of MERGE_WRITES) {
+		await failAt(write, () => merge(guest, user));
+		expect(await unshared.reaches(host), write).toBe(false);
+	}
+	expect((await merge(guest, user)).status).toBe(200);
 	const all = [first, unshared, later, await practise(user, "tablet")];
 	expect(await Promise.all(all.map((each) => each.reaches(host)))).toEqual([true, false, true, true]);
+});
+
+it("hides the attendance of a guest who has withdrawn, wherever their merge fails", async () => {
+	const { person, room } = await client();
+	const user = await Caller.user(server);
+	const path = `${room.path}/sessions`;
+	const { session } = await host.ok("POST", path, { name: "Meeting", plan: [{ name: "Talk" }] });
+	const seenBy = async (reader: Caller) => (await reader.ok("GET", path)).sessions[0].attendees;
+	await person.ok("PUT", `${path}/${session.id}/attendance`);
+	await person.feed("ring");
+	await person.ok("POST", `${room.path}/sensors/ring`);
+	expect(await seenBy(host)).toEqual([person.id]);
+	await person.ok("DELETE", `/api/sensors/ring/rooms/${room.id}`);
+	for (const write of MERGE_WRITES) {
+		await failAt(write, () => merge(person, user));
+		expect(await seenBy(host), write).toBeUndefined();
+	}
+	expect((await merge(person, user)).status).toBe(200);
+	expect([await seenBy(host), await seenBy(user)]).toEqual([undefined, [user.id]]);
+});
+
+it("gives a room nothing of the time after a failed restore, and no live sensor after a failed removal", async () => {
+	const { first, isShared, person, room } = await client("user");
+	await person.feed("belt", { level: 0 });
+	await person.ok("POST", `${room.path}/sensors/belt`);
+	await host.ok("DELETE", room.path);
+	await failAt("update of deleted_at on rooms", () => host.send("POST", `${room.path}/restore`));
+	await person.feed("belt", { level: 1 });
+	const between = await practise(person);
+	expect(await between.reaches(host)).toBe(false);
+	await host.ok("POST", `${room.path}/restore`);
+	expect([await first.reaches(host), await between.reaches(host), await isShared()]).toEqual([
+		true,
+		false,
+		true,
+	]);
+	await person.feed("belt", { level: 2 });
+
+	await failAt("delete on room_memberships", () => host.send("DELETE", `${room.path}/members/${person.id}`));
+	await person.feed("belt", { level: 3 });
+	const levels = async (reader: Caller) =>
+		(await reader.ok("GET", "/api/sensors/belt/attributes/level/history?from=0")).v;
+	await expect.poll(() => levels(person), { timeout: 20_000 }).toEqual([0, 1, 2, 3]);
+	expect(await levels(host)).toEqual([2]);
+});
+
+it("keeps the live streams of other sensors while a phone is paused, and resumes as in version 1.5", async () => {
+	const { first, isShared, person, room } = await client();
+	const practicePath = `/api/rooms/${first.roomId}`;
+	const sensors = [
+		["watch", room.path, host],
+		[roomSensorId("tablet", first.roomId), practicePath, person],
+	] as const;
+	const streams: SampleStream[] = [];
+	for (const [id, path, reader] of sensors) {
+		await person.feed(id, { level: 0 });
+		await person.ok("POST", `${path}/sensors/${id}`);
+		streams.push(await SampleStream.open(server, `sensors=${id}`, reader.token));
+	}
+	for (const [level, resume] of [
+		[1, () => person.ok("PATCH", first.sharingPath, { paused: false })],
+		[2, () => person.ok("POST", `${practicePath}/sensors/${first.sensorId}`)],
+		[3, () => person.ok("PUT", `${room.path}/practice`)],
+	] as const) {
+		await person.ok("PATCH", first.sharingPath, { paused: true });
+		for (const [id] of sensors) await person.feed(id, { level });
+		for (const stream of streams)
+			await expect.poll(() => stream.values, { timeout: 20_000 }).toContain(level);
+		expect(await isShared("tablet")).toBe(false);
+		await resume();
+		expect([await isShared(), await isShared("tablet")]).toEqual([true, true]);
+	}
+	for (const stream of streams) stream.close();
 });
 
 it("stores nothing of a withdrawal if one of its writes fails", async () => {

@@ -73,10 +73,11 @@ async function merge(context: GuestMergeContext, guestId: string, user: User): P
 	for (const room of store.of(guestId))
 		if (!room.members.has(user.id)) await joinAs(memberships, room, guestId, user.id);
 	await practice.transfer(guestId, user.id);
-	await context.attendees.transfer(guestId, user.id);
 	await context.plans.transfer(guestId, user.id);
-	for (const sensorId of ownership.ownedBy(guestId))
-		await ownership.change(sensorId, { owner: user.id, isSamePerson: true });
+	await context.attendees.transfer(guestId, user.id, async () => {
+		for (const sensorId of ownership.ownedBy(guestId))
+			await ownership.change(sensorId, { owner: user.id, isSamePerson: true });
+	});
 	await sql`
 		with notes as (
 			update room_annotations set author_id = ${user.id} where author_id = ${guestId} and audience <> 'room'
