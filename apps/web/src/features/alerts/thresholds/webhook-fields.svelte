@@ -42,7 +42,7 @@ const values = $derived({
 		</select>
 	</label>
 	{#if draft.isChat}
-		<label class="check">
+		<label class="hstack gap-2.5 touch-target">
 			<input type="checkbox" class="checkbox" bind:checked={draft.isGrouped}>
 			<span>Combine the messages of an outage</span>
 		</label>
