@@ -32,13 +32,14 @@ it("computes nothing from the time before sharing or from a pause", async () => 
 		expect(text).toMatch(new RegExp(`"attribute_id":"${signal}".*"v":\\[(null,)*-?\\d`));
 });
 
-it("reveals nothing about a pause that the device has buffered", async () => {
+it("reveals only the number of samples of a pause that the device has buffered", async () => {
 	await expectTwins(async (run) => {
+		run.ignored.push(/"seq":\d+(?=,"t0")/g);
 		await run.share();
 		await run.watch();
 		await run.send(2);
 		await run.pause(true);
-		await run.send(15, { ...HIDDEN, isBuffered: true });
+		await run.send(150, { ...HIDDEN, isBuffered: true });
 		await run.pause(false);
 		await run.send(20);
 	});

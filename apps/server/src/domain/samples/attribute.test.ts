@@ -36,7 +36,7 @@ const marked = ({ leftOut, ring }: Attribute) =>
 		.map((position) => ring.timeAt(position) - START);
 
 it.each(["before", "after"])(
-	"does not count the beats of a pause that arrive %s the first later one",
+	"measures the rate without the beats of a pause that arrive %s the first later one",
 	(order) => {
 		const shown = (buffered: number) => {
 			const beats = new Attribute("rr", attribute("rr").type, META, NO_LEDGER, null, () => START);
@@ -45,7 +45,7 @@ it.each(["before", "after"])(
 			if (order === "before") feed(beats, START, 1, 800);
 			feed(beats, START + 800, 2, 800);
 			expect(beats.ring.length).toBe(buffered + 3);
-			return [beats.firstSeq + beats.ring.head, beats.intervalMs, beats.measuredRateHz];
+			return [beats.intervalMs, beats.measuredRateHz];
 		};
 		expect([shown(2), shown(5)]).toEqual([shown(0), shown(0)]);
 	},

@@ -47,6 +47,8 @@ interface SendOptions {
 export class TwinRun {
 	/** What the reader has received, each with its source. */
 	readonly received: [source: string, text: string][] = [];
+	/** The parts of the received text that may differ between the twins. */
+	readonly ignored: RegExp[] = [...GENERATED];
 	ann!: Caller;
 	bob!: Caller;
 	zoe!: Caller;
@@ -204,7 +206,9 @@ export class TwinRun {
 			const t0 = this.now;
 			await this.#stepped.advance(1_000);
 			this.#buffer.push([t0 + aheadMs, { ...zoe.second(this.#second, left === 4), ...secret }]);
-			if (!isBuffered) for (const frame of this.#buffer.splice(0)) await this.#frame(this.sensorId, ...frame);
+			if (isBuffered)
+				await this.#stepped.during(push(this.#devices.get(this.sensorId)!, "phoenix", "heartbeat"));
+			else for (const frame of this.#buffer.splice(0)) await this.#frame(this.sensorId, ...frame);
 			await this.#frame(this.#bobsId, t0, bob.second(this.#second, false));
 			await this.#collectPushes();
 			this.#second++;
@@ -357,7 +361,7 @@ export class TwinRun {
 
 	#add(source: string, text: string, isUnordered = UNORDERED.test(source)): void {
 		const mask = (raw: string): string =>
-			GENERATED.reduce((rest, pattern) => rest.replace(pattern, "*"), raw.replaceAll(this.room.code, "*"));
+			this.ignored.reduce((rest, pattern) => rest.replace(pattern, "*"), raw.replaceAll(this.room.code, "*"));
 		const parts = isUnordered ? mask(text).split(/[{}]/).sort() : [mask(text)];
 		this.received.push([mask(source), parts.join()]);
 	}

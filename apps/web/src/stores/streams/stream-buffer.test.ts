@@ -88,10 +88,10 @@ describe("StreamBuffer", () => {
 		expect(stream.gaps).toEqual([{ from: 1009, to: 5000, reason: "server restarted" }]);
 	});
 
-	it("keeps all beats that are renumbered after a buffered pause", () => {
+	it("keeps all beats that are renumbered after a change of sharing", () => {
 		const stream = buffer("rr");
-		stream.append(frame(98, 2, 1000), false);
-		stream.append(frame(99, 3, 1800), false);
+		stream.append(frame(0, 2, 1000), false);
+		stream.append(frame(0, 3, 1800), false);
 		expect([stream.length, stream.gaps]).toEqual([5, []]);
 	});
 

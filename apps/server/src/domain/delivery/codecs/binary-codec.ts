@@ -1,6 +1,6 @@
 import { ByteWriter, encodeNumbers, encodeStructured, type JsonValue, present } from "@sensocto/protocol";
 import { storageKind } from "../../samples/attribute.ts";
-import { type StreamSource, seqAt } from "../topics/stream-source.ts";
+import type { StreamSource } from "../topics/stream-source.ts";
 import type { StreamTopic } from "../topics/stream-topic.ts";
 import type { LateSample } from "../topics/topic-lane.ts";
 import { BinaryBody, type FrameBody } from "./frame-body.ts";
@@ -41,7 +41,7 @@ export class BinaryCodec implements StreamCodec {
 		for (const { time } of sorted) this.#times[at++] = time;
 		const block = {
 			stream: topic.stream,
-			seq: seqAt(attribute, from - sorted.length),
+			seq: from - sorted.length,
 			times: this.#times,
 			count,
 			arrived: attribute.arrivedAt,

@@ -1,4 +1,3 @@
-import { seqAt } from "../topics/stream-source.ts";
 import { BinaryCodec } from "./binary-codec.ts";
 import { columnsFragment } from "./columns-fragment.ts";
 import { TextBody } from "./frame-body.ts";
@@ -16,7 +15,7 @@ export function createCodecs(epoch: number): StreamCodecs {
 		columns: {
 			newBody,
 			encode: (topic, attribute, from, to, late, gap = null) =>
-				columnsFragment(topic, attribute, seqAt(attribute, from - (late?.length ?? 0)), from, to, late, gap),
+				columnsFragment(topic, attribute, from - (late?.length ?? 0), from, to, late, gap),
 		},
 		binary: new BinaryCodec(epoch),
 	};

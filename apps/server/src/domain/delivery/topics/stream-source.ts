@@ -11,8 +11,6 @@ export interface StreamSource {
 	readonly type: AttributeType;
 	readonly meta: AttributeMeta;
 	readonly ring: AttributeRing<number | JsonValue>;
-	/** Sequence number of ring position 0. Default: 0. */
-	readonly firstSeq?: number;
 	/** Marks the ring's samples that follow samples the device skipped. Null if there are none. */
 	readonly leftOut: LeftOutMarks | null;
 	/** Server time at which the newest sample arrived, in ms. */
@@ -20,6 +18,3 @@ export interface StreamSource {
 	/** The listener that is notified of new samples. */
 	topic: SampleListener | null;
 }
-
-/** Returns the sequence number under which viewers get the sample at a ring position. */
-export const seqAt = ({ firstSeq = 0 }: StreamSource, position: number): number => firstSeq + position;
