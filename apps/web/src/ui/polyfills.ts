@@ -1,5 +1,7 @@
 // Adds what the UI uses and Safari 16.4 lacks. e2e/browser-support.spec.ts checks the bundle for anything else.
 
+import { withResolvers } from "@sensocto/client/polyfills";
+
 Map.groupBy ??= <K, T>(items: Iterable<T>, keyOf: (item: T, index: number) => K): Map<K, T[]> => {
 	const groups = new Map<K, T[]>();
 	for (const [index, item] of [...items].entries()) {
@@ -18,13 +20,7 @@ URL.parse ??= (url: string | URL, base?: string | URL): URL | null => {
 	}
 };
 
-Promise.withResolvers ??= <T>(): PromiseWithResolvers<T> => {
-	let resolvers!: Omit<PromiseWithResolvers<T>, "promise">;
-	const promise = new Promise<T>((resolve, reject) => {
-		resolvers = { resolve, reject };
-	});
-	return { promise, ...resolvers };
-};
+Promise.withResolvers ??= withResolvers;
 
 /** Loads the larger polyfills in the browsers that need them. */
 export async function loadPolyfills(): Promise<void> {

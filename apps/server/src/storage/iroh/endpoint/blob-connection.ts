@@ -1,10 +1,11 @@
 import { type FileHandle, open } from "node:fs/promises";
-import type { BiStream, Connection } from "@number0/iroh";
+import type { BiStream } from "@number0/iroh";
 import { BlobRequest, Collection, HashedBlob, type Source } from "@sensocto/iroh-wasm";
 import { loadIroh } from "@sensocto/iroh-wasm/node";
-import { PROTOCOLS, requestFrame } from "@sensocto/peer";
+import { requestFrame } from "@sensocto/peer";
+import { ConnectionHandler } from "./connection-handler.ts";
 import { toArray } from "./endpoint-link.ts";
-import { type GrantedFile, linkMessageBody, MESSAGE, toJson } from "./endpoint-messages.ts";
+import { type GrantedFile, MESSAGE } from "./endpoint-messages.ts";
 
 const MAX_REQUEST_BYTES = 4_096;
 /** A connection without progress for this long is closed, in ms. */
@@ -23,48 +24,29 @@ const inMemory = (bytes: Uint8Array): Source => ({
  * The server sees a link that asks for the collection's hash. It responds with a {@link GrantedFile}, and closes the
  * link to refuse or abort the download. The content never passes through the server's process.
  */
-export class BlobConnection {
-	readonly number: number;
+export class BlobConnection extends ConnectionHandler {
 	/** The client is no peer, so the dashboard does not list its network path. */
 	readonly path = undefined;
-	readonly #connection: Connection;
-	readonly #firstStream: BiStream;
-	readonly #send: (type: number, ...body: Uint8Array[]) => void;
 	readonly #granted = Promise.withResolvers<GrantedFile | undefined>();
 	readonly #idle = setTimeout(() => this.close("timed out"), IDLE_MS);
 	readonly #blobs: HashedBlob[] = [];
 	#hash: string | undefined;
 	#file: FileHandle | undefined;
 
-	constructor(
-		number: number,
-		connection: Connection,
-		stream: BiStream,
-		send: (type: number, ...body: Uint8Array[]) => void,
-	) {
-		this.number = number;
-		this.#connection = connection;
-		this.#firstStream = stream;
-		this.#send = send;
-	}
-
 	/** Responds to one request after the other, until either side closes the connection. */
 	async run(): Promise<void> {
-		this.#emit(
-			MESSAGE.opened,
-			toJson({ peer: this.#connection.remoteId().toString(), protocol: PROTOCOLS.irohBlobs }),
-		);
+		this.emitOpened();
 		try {
 			loadIroh();
-			await this.#respond(this.#firstStream);
-			for (;;) await this.#respond(await this.#connection.acceptBi());
+			await this.#respond(this.stream);
+			for (;;) await this.#respond(await this.connection.acceptBi());
 		} catch (error) {
 			this.close((error as Error).message);
 		}
 		clearTimeout(this.#idle);
 		for (const blob of this.#blobs) blob.free();
 		await this.#file?.close();
-		this.#emit(MESSAGE.closed, Buffer.from("done"));
+		this.emit(MESSAGE.closed, Buffer.from("done"));
 	}
 
 	/** Takes the server's response, which fits into one message. */
@@ -76,7 +58,7 @@ export class BlobConnection {
 	taken(): void {}
 
 	close(reason: string): void {
-		this.#connection.close(0n, toArray(Buffer.from(reason)));
+		this.connection.close(0n, toArray(Buffer.from(reason)));
 		this.#granted.resolve(undefined);
 	}
 
@@ -98,7 +80,7 @@ export class BlobConnection {
 
 	async #open(hash: string): Promise<void> {
 		this.#hash = hash;
-		this.#emit(MESSAGE.data, requestFrame({ hash }));
+		this.emit(MESSAGE.data, requestFrame({ hash }));
 		const granted = await this.#granted.promise;
 		if (granted === undefined) throw new Error("refused");
 		this.#file = await open(granted.path).catch(() => {
@@ -125,9 +107,5 @@ export class BlobConnection {
 			return buffer.subarray(offset - start, Math.min(offset + length, end) - start);
 		};
 		return { length: (await file.stat()).size, readAt };
-	}
-
-	#emit(type: number, body: Uint8Array): void {
-		this.#send(type, ...linkMessageBody(this.number, body));
 	}
 }

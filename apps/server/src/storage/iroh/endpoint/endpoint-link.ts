@@ -1,56 +1,31 @@
-import type { BiStream, Connection } from "@number0/iroh";
-import {
-	CHUNK_BYTES,
-	linkMessageBody,
-	MESSAGE,
-	type PeerPath,
-	u32,
-	WINDOW_BYTES,
-} from "./endpoint-messages.ts";
+import { ConnectionHandler } from "./connection-handler.ts";
+import { CHUNK_BYTES, MESSAGE, type PeerPath, u32, WINDOW_BYTES } from "./endpoint-messages.ts";
 
 /** One connection and its stream inside the endpoint process. Forwards bytes with flow control. */
-export class EndpointLink {
-	readonly number: number;
-	readonly #connection: Connection;
-	readonly #stream: BiStream;
-	readonly #send: (type: number, ...body: Uint8Array[]) => void;
+export class EndpointLink extends ConnectionHandler {
 	readonly #outgoing: Buffer[] = [];
 	#isWriting = false;
 	/** Bytes sent to the server that it has not acknowledged yet. */
 	#unacknowledged = 0;
 	#continue: (() => void) | undefined;
 
-	constructor(
-		number: number,
-		connection: Connection,
-		stream: BiStream,
-		send: (type: number, ...body: Uint8Array[]) => void,
-	) {
-		this.number = number;
-		this.#connection = connection;
-		this.#stream = stream;
-		this.#send = send;
-	}
-
 	/** The network path in use, if any. */
 	get path(): PeerPath | undefined {
-		const path = this.#connection.paths().find(({ isSelected }) => isSelected);
+		const path = this.connection.paths().find(({ isSelected }) => isSelected);
 		if (path === undefined) return undefined;
 		const { isRelay, remoteAddr: address, rttMs } = path;
-		return { peer: this.#connection.remoteId().toString(), address, isRelay, rttMs };
+		return { peer: this.connection.remoteId().toString(), address, isRelay, rttMs };
 	}
 
 	/** Reads until either side closes the link. */
 	async run(): Promise<void> {
-		const peer = this.#connection.remoteId().toString();
-		const protocol = Buffer.from(this.#connection.alpn()).toString();
-		this.#emit(MESSAGE.opened, Buffer.from(JSON.stringify({ peer, protocol })));
+		this.emitOpened();
 		let reason = "ended by the peer";
 		try {
 			for (;;) {
-				const bytes = await this.#stream.recv.read(CHUNK_BYTES);
+				const bytes = await this.stream.recv.read(CHUNK_BYTES);
 				if (bytes.length === 0) break;
-				this.#emit(MESSAGE.data, Buffer.from(bytes));
+				this.emit(MESSAGE.data, Buffer.from(bytes));
 				this.#unacknowledged += bytes.length;
 				if (this.#unacknowledged >= WINDOW_BYTES)
 					await new Promise<void>((resolve) => {
@@ -58,10 +33,10 @@ export class EndpointLink {
 					});
 			}
 		} catch (error) {
-			reason = this.#connection.closeReason() ?? (error as Error).message;
+			reason = this.connection.closeReason() ?? (error as Error).message;
 		}
-		this.#connection.close(0n, []);
-		this.#emit(MESSAGE.closed, Buffer.from(reason));
+		this.connection.close(0n, []);
+		this.emit(MESSAGE.closed, Buffer.from(reason));
 	}
 
 	write(bytes: Buffer): void {
@@ -77,7 +52,7 @@ export class EndpointLink {
 
 	close(reason: string): void {
 		// Closing the connection aborts a pending read, which ends `run`.
-		this.#connection.close(0n, toArray(Buffer.from(reason)));
+		this.connection.close(0n, toArray(Buffer.from(reason)));
 		this.#continue?.();
 	}
 
@@ -85,17 +60,13 @@ export class EndpointLink {
 		this.#isWriting = true;
 		try {
 			for (let bytes = this.#outgoing.shift(); bytes !== undefined; bytes = this.#outgoing.shift()) {
-				await this.#stream.send.writeAll(toArray(bytes));
-				this.#emit(MESSAGE.taken, u32(bytes.length));
+				await this.stream.send.writeAll(toArray(bytes));
+				this.emit(MESSAGE.taken, u32(bytes.length));
 			}
 		} catch {
-			this.#connection.close(0n, []); // `run` detects the close and reports the reason.
+			this.connection.close(0n, []); // `run` detects the close and reports the reason.
 		}
 		this.#isWriting = false;
-	}
-
-	#emit(type: number, body: Uint8Array): void {
-		this.#send(type, ...linkMessageBody(this.number, body));
 	}
 }
 
