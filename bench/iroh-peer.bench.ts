@@ -6,6 +6,7 @@ import { findProgram } from "@sensocto/testkit";
 import { networkProblem } from "../apps/server/src/storage/iroh/testing/loopback-network.ts";
 import { PeerLab } from "../e2e/fixtures/peer-lab.ts";
 import { type BenchContext, type Result, Unavailable } from "./benchmark.ts";
+import { requireWebUi } from "./load/browser.ts";
 import { median, significant } from "./statistics.ts";
 
 export const name = "iroh-peer";
@@ -40,6 +41,7 @@ async function receive(lab: PeerLab, ticket: string, content: Buffer): Promise<n
 export async function run({ repeats, root }: BenchContext): Promise<Result> {
 	const problem = findProgram("sendme") ? networkProblem() : "sendme is not installed";
 	if (problem !== undefined) throw new Unavailable(problem);
+	requireWebUi(root);
 	const lab = new PeerLab();
 	try {
 		await lab.open();
