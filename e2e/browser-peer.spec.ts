@@ -125,7 +125,8 @@ test("a damaged, an expired and a revoked link each name the cause, and leaving 
 	await lab.home.api("DELETE", `/api/rooms/${lab.home.id}/ticket`);
 	await page.goto(link);
 	for (const each of [page, writer]) await expect(each.getByRole("alert")).toContainText("has been revoked");
-	await expect(page.getByTestId("marked")).toHaveCount(0);
+	await expect(page.getByRole("region", { name: "Annotations" })).toHaveCount(0);
+	await expect(page.getByTestId("saved")).toHaveCount(0);
 
 	expect(await storedSnapshot(page)).toBeDefined();
 	await page.getByTestId("leave").click();

@@ -56,7 +56,8 @@ export class BrowserPeer {
 	readonly #ownId: string;
 	#peers!: DocumentPeers;
 	#name = "";
-	#roomName: string;
+	/** The name that the home server last sent. It sends one to each peer that it admits. */
+	#roomName: string | undefined;
 	/** Monotonic time at which the relay was last seen connected, or of the start. */
 	#onlineAt = clock.monotonic();
 
@@ -65,7 +66,6 @@ export class BrowserPeer {
 		this.#copy = copy;
 		this.#endpoint = endpoint;
 		this.#ownId = `peer:${endpoint.id.slice(0, 16)}`;
-		this.#roomName = options.ticket.room_name;
 		this.#network = new WasmNetwork(endpoint, clock);
 		this.#mesh = new TopicMesh({
 			clock,
@@ -106,7 +106,8 @@ export class BrowserPeer {
 		const isRevoked = list?.peers.length === 0 && status.state === "refused";
 		return {
 			ownId: this.#ownId,
-			roomName: this.#roomName,
+			roomName: this.#roomName ?? this.#options.ticket.room_name,
+			hasJoined: this.#roomName !== undefined,
 			people: Object.entries(participants).map(([id, { name, server }]) => ({ id, name, server })),
 			relay: this.#checkRelay(),
 			home: isRevoked ? "revoked" : status.state,
@@ -191,6 +192,7 @@ export class BrowserPeer {
 		const network = this.#network;
 		const listName = `list ${ticket.signature}`;
 		const storedList = await storage.get<string>(listName);
+		this.#roomName = await storage.get<string>("name");
 		await new Supervisor("Peer", { strategy: "one_for_one", clock }, [
 			{ id: "TopicMesh", create: () => this.#mesh },
 		]).start();
@@ -205,7 +207,9 @@ export class BrowserPeer {
 			storedList,
 			storeList: (text) => storage.set(listName, text),
 			named: (name) => {
+				if (name === this.#roomName) return;
 				this.#roomName = name;
+				storage.set("name", name).catch(() => {}); // The copy reports a failing storage.
 			},
 			send: (deliver, rights) => {
 				if (rights === "write") return deliver();

@@ -25,6 +25,8 @@ export interface PeerStatus {
 	/** The browser's id as an author and in `people`. */
 	readonly ownId: string;
 	readonly roomName: string;
+	/** Whether the home server has ever admitted this browser. Until then, the copy is empty. */
+	readonly hasJoined: boolean;
 	readonly people: readonly Pick<PresentPerson, "id" | "name" | "server">[];
 	readonly relay: "connecting" | "connected" | "unreachable";
 	readonly home: SyncState | "revoked";

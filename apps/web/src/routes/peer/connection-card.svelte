@@ -33,14 +33,20 @@ const { live, status }: { live: PeerSession; status: PeerStatus } = $props();
 				Waiting for the room's server …
 			{/if}
 		</p>
-		<p>Other connected devices: {status.peers}</p>
+		{#if status.hasJoined}
+			<p>Other connected devices: {status.peers}</p>
+		{:else}
+			<p>The room opens after this browser has reached its server once.</p>
+		{/if}
 	{/if}
 	{#if live.link?.rights === "read"}
 		<p>This link is read-only.</p>
-	{:else}
+	{:else if status.hasJoined}
 		<p data-testid="saved">
 			{#if status.savedOn === "home"}
 				All changes are saved on the room's server.
+			{:else if status.savedOn === "device" && !live.mayWrite}
+				Unsent changes stay on this device until you open a new link.
 			{:else if status.savedOn === "peer"}
 				Saved on another device until the server is reachable
 			{:else if status.savedOn === "device"}

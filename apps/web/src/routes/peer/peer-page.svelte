@@ -5,6 +5,7 @@ import { language } from "../../stores/account/language.svelte.ts";
 import DialogButton from "../../ui/dialog-button.svelte";
 import Loading from "../../ui/loading.svelte";
 import Problem from "../../ui/problem.svelte";
+import ConnectionCard from "./connection-card.svelte";
 import PeerRoom from "./peer-room.svelte";
 import { PeerSession } from "./peer-session.svelte.ts";
 
@@ -63,7 +64,10 @@ function takeOverIfVisible(): void {
 		<p role="status">This room is open in another tab.</p>
 		<button type="button" class="btn btn-primary" onclick={reopen}>Continue in this tab</button>
 	{:else if live.content && live.status}
-		<PeerRoom {live} content={live.content} status={live.status} />
+		<ConnectionCard {live} status={live.status} />
+		{#if live.status.hasJoined}
+			<PeerRoom {live} content={live.content} status={live.status} />
+		{/if}
 	{:else}
 		<Loading />
 	{/if}

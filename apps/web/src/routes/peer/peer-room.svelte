@@ -8,7 +8,6 @@ import Object3dPanel from "../../features/rooms/surfaces/object3d/object3d-panel
 import PersonRow from "../../features/rooms/workspace/person-row.svelte";
 import { randomUuid } from "../../stores/random-uuid.ts";
 import Problem from "../../ui/problem.svelte";
-import ConnectionCard from "./connection-card.svelte";
 import FileRow from "./file-row.svelte";
 import type { PeerSession } from "./peer-session.svelte.ts";
 
@@ -33,7 +32,6 @@ function annotate(event: SubmitEvent): Promise<void> {
 }
 </script>
 
-<ConnectionCard {live} {status} />
 <div class="grid grid-cols-1 items-start gap-3 md:grid-cols-2">
 	<div class="vstack gap-3">
 		<section class="card-surface grid gap-2 px-4 py-3.5" aria-label="Annotations">
