@@ -17,7 +17,11 @@ export interface Deployment {
 }
 
 export async function oneServer(settings: Settings): Promise<Deployment> {
-	const rig = await CrashRig.create();
+	return deploy(await CrashRig.create(), settings);
+}
+
+/** Starts the server of a rig. */
+export async function deploy(rig: CrashRig, settings: Settings): Promise<Deployment> {
 	await rig.start(settings);
 	return {
 		get server() {

@@ -1,25 +1,16 @@
 import { randomBytes } from "node:crypto";
-import { globSync, mkdtempSync, readFileSync } from "node:fs";
-import path from "node:path";
-import { findProgram, launchProcess } from "@sensocto/testkit";
+import { findProgram } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { LoopbackNetwork, networkProblem } from "../../src/storage/iroh/testing/loopback-network.ts";
 import { Caller } from "../harness/access-fixture.ts";
+import { receiveWithSendme } from "../harness/sendme.ts";
 import { RoomCopy } from "../harness/shared-room.ts";
 
 let network: LoopbackNetwork;
 let home: RoomCopy;
 
 const routeOf = (hash: string) => `/api/blobs/${hash}/ticket`;
-
-async function receive({ ticket }: { ticket: string }): Promise<Buffer> {
-	const cwd = mkdtempSync(path.join(home.rig.dataDir, "received-"));
-	const sendme = await launchProcess(...network.command("sendme", "receive", "--relay", "disabled", ticket), {
-		cwd,
-	});
-	if ((await sendme.exited).code !== 0) throw new Error(`sendme failed: ${sendme.output}`);
-	return readFileSync(globSync(path.join(cwd, "sensocto-*/*"))[0]!);
-}
+const receive = ({ ticket }: { ticket: string }) => receiveWithSendme(network, home.rig.dataDir, ticket);
 
 describe.skipIf(networkProblem() !== undefined || !findProgram("sendme"))(
 	"sendme",

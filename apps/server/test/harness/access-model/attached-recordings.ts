@@ -63,7 +63,8 @@ export async function checkAttachedRecordings(
 
 /**
  * A ticket reaches a room's document and every recording that the room has. Neither may contain more than its holder
- * would learn by joining. This server runs no Iroh node, so other callers read them: the twin test uses the ticket itself.
+ * would learn by joining. This server runs no Iroh node, so other callers read them: the twin test and the
+ * Iroh test use the ticket itself.
  *
  * @param listener Has a copy of each document.
  * @returns the content of the recordings

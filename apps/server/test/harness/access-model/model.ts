@@ -130,7 +130,8 @@ export class ModelRoom {
 	/** Sensors whose device is connected with this room's ID. */
 	readonly devices = new Set<string>();
 	/** The issuer of a ticket for the room's code is its {@link HOLDER}. */
-	tickets: { issuer: string; text: string; isValid: boolean }[] = [];
+	tickets: { issuer: string; text: string; peerUrl: string | null; isValid: boolean }[] = [];
+	fileTickets: { issuer: string; text: string; hash: string; isValid: boolean }[] = [];
 
 	get terms(): Terms {
 		const live = this.live === "hosts" ? "hosts" : this.isPublic ? "public" : "members";
@@ -191,7 +192,7 @@ export class ModelRoom {
 	}
 
 	revokeTickets(): void {
-		for (const ticket of this.tickets) ticket.isValid = false;
+		for (const ticket of [...this.tickets, ...this.fileTickets]) ticket.isValid = false;
 	}
 
 	/** Returns a sensor's share, and creates it if there is none. */

@@ -166,8 +166,8 @@ export function operations(world: World, { index, name, sensor }: Choice) {
 	};
 	const keepTicket =
 		(issuer: string): Plan["apply"] =>
-		({ encoded }) =>
-			(room.tickets = [...room.tickets.slice(-2), { issuer, text: encoded, isValid: true }]);
+		({ encoded, peer_url: peerUrl }) =>
+			(room.tickets = [...room.tickets.slice(-2), { issuer, text: encoded, peerUrl, isValid: true }]);
 	/** Both routes to a session must apply the same rule. */
 	const renameSession = (path: string): Plan | undefined =>
 		session && {
