@@ -5,9 +5,9 @@ import { gzipSync } from "node:zlib";
 import { findProgram } from "@sensocto/testkit";
 import { networkProblem } from "../apps/server/src/storage/iroh/testing/loopback-network.ts";
 import { PeerLab } from "../e2e/fixtures/peer-lab.ts";
-import { type BenchContext, type Result, Unavailable } from "./benchmark.ts";
+import { type BenchContext, type Metric, type Result, Unavailable } from "./benchmark.ts";
 import { requireWebUi } from "./load/browser.ts";
-import { median, significant } from "./statistics.ts";
+import { significant, spreadOf } from "./statistics.ts";
 
 export const name = "iroh-peer";
 export const description =
@@ -64,16 +64,16 @@ export async function run({ repeats, root }: BenchContext): Promise<Result> {
 				ours: await receive(lab, ticket, content),
 				theirs: await receive(lab, theirTicket!, content),
 			});
-		const of = (key: keyof (typeof turns)[number]): number =>
-			significant(median(turns.map((turn) => turn[key])), 3);
+		const of = (measure: (turn: (typeof turns)[number]) => number, unit: string): Metric =>
+			spreadOf(turns.map(measure), unit);
 		const module = gzipSync(readFileSync(join(root, "packages/iroh-wasm/built/iroh_bg.wasm")));
 		return {
 			metrics: {
-				"browser joins": { value: of("join"), unit: "ms" },
+				"browser joins": of((turn) => turn.join, "ms"),
 				module: { value: significant(module.length / 1e6, 3), unit: "MB gzip" },
-				"file to sendme": { value: of("ours"), unit: "MB/s" },
-				"file to sendme, from sendme send": { value: of("theirs"), unit: "MB/s" },
-				"file to sendme, ratio": { value: significant(of("ours") / of("theirs"), 3), unit: "" },
+				"file to sendme": of((turn) => turn.ours, "MB/s"),
+				"file to sendme, from sendme send": of((turn) => turn.theirs, "MB/s"),
+				"file to sendme, ratio": of((turn) => turn.ours / turn.theirs, ""),
 			},
 		};
 	} finally {
