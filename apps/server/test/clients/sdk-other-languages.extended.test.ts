@@ -1,4 +1,4 @@
-import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
@@ -11,6 +11,7 @@ import { LOST_REPLIES } from "../harness/lost-replies.ts";
 import { ParticipantScenario } from "../harness/participant-scenario.ts";
 import { installPythonPackage, PYTHON, PYTHON_PACKAGE } from "../harness/python-package.ts";
 import { temporaryDirectory } from "../launch-server.ts";
+import { installedPath } from "../programs/installed-programs.ts";
 
 const DART = findProgram("dart");
 const DART_EXAMPLE = path.join(import.meta.dirname, "../../../../examples/dart");
@@ -66,8 +67,14 @@ const feed = (sensorId: string, heartrate: number) =>
 		body: JSON.stringify({ heartrate }),
 	});
 
+const NEWEST_PYTHON = installedPath("python/bin/python");
+
+/** Debian's Python has the oldest supported libraries, and that of `.ci/programs` the newest. */
+const INTERPRETERS = PYTHON ? [["python", PYTHON]] : [];
+if (PYTHON && existsSync(NEWEST_PYTHON)) INTERPRETERS.push(["python-newest", NEWEST_PYTHON]);
+
 const CLIENTS = [
-	["python", PYTHON, path.join(import.meta.dirname, "../harness/python-device.py")],
+	...INTERPRETERS.map((entry) => [...entry, path.join(import.meta.dirname, "../harness/python-device.py")]),
 	["dart", DART, path.join(DART_EXAMPLE, "main.dart")],
 ] as const;
 
@@ -125,7 +132,7 @@ for (const [language, program, script] of CLIENTS) {
 			await viewer.waitForOutput(/heartrate 71/, WITHIN.timeout);
 			cut();
 			await feed(id, 72);
-			await viewer.waitForOutput(language === "python" ? /72 reconnected/ : /heartrate 72/, WITHIN.timeout);
+			await viewer.waitForOutput(language !== "dart" ? /72 reconnected/ : /heartrate 72/, WITHIN.timeout);
 		});
 	});
 }
@@ -154,23 +161,34 @@ it.skipIf(!DART)(
 	},
 );
 
-describe.skipIf(!PYTHON)("the Python package", { timeout: 120_000 }, () => {
+describe.each(INTERPRETERS)("the package with %s", { timeout: 120_000 }, (_, interpreter) => {
+	// The tests of each interpreter use the same sensor IDs.
+	beforeAll(async () => {
+		await rig.server.stop();
+		rig = await CrashRig.create();
+		await rig.start();
+	}, 120_000);
+
 	const python = (code: string, url = rig.url) =>
-		outputOf(PYTHON!, "-c", `from sensocto_client import *\nimport time\nclient = Client("${url}")\n${code}`);
+		outputOf(
+			interpreter,
+			"-c",
+			`from sensocto_client import *\nimport time\nclient = Client("${url}")\n${code}`,
+		);
 
 	it("runs the example of its README, which also passes mypy with the installed types", async () => {
 		const [, code] = /```python\n(.*?)```/s.exec(
 			readFileSync(path.join(PYTHON_PACKAGE, "README.md"), "utf8"),
 		)!;
 		writeFileSync(path.join(directory, "example.py"), code!);
-		expect(await outputOf(PYTHON!, "example.py", rig.url)).toMatch(/temperature 21.\d+ °C.*count +20/s);
+		expect(await outputOf(interpreter, "example.py", rig.url)).toMatch(/temperature 21.\d+ °C.*count +20/s);
 		const config = `--config-file=${path.join(PYTHON_PACKAGE, "pyproject.toml")}`;
-		await outputOf(PYTHON!, "-m", "mypy", config, "example.py", "source/src");
+		await outputOf(interpreter, "-m", "mypy", config, "example.py", "source/src");
 	});
 
 	it("keeps a participant in the host's report until they withdraw", { timeout: 240_000 }, async () => {
 		const program = path.join(import.meta.dirname, "../harness/python-participant.py");
-		const scenario = await ParticipantScenario.create((args) => run(PYTHON!, [program, ...args]));
+		const scenario = await ParticipantScenario.create((args) => run(interpreter, [program, ...args]));
 		await scenario.verify();
 	});
 
