@@ -125,6 +125,8 @@ const purging: Story = async ({ maker: { caller, phone }, server }) => {
 
 const adminChanges: Story = async ({ admin, maker, unique }) => {
 	await admin.put("/api/admin/modules/CircadianScheduler", { mode: "on" });
+	await admin.post("/api/admin/workers/HomeostaticTuner/crash");
+	await admin.get("/api/map-tiles");
 	await admin.post("/api/admin/load", { label: null });
 	await admin.patch(`/api/admin/resources/users/${maker.id}`, { role: "user" });
 	const types = "/api/admin/resources/sensor_types";

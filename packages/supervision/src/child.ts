@@ -130,6 +130,11 @@ export class Child implements ScopeOwner {
 		});
 	}
 
+	/** Crashes the running incarnation, as an exception in one of its callbacks does. */
+	crash(error: unknown): void {
+		this.#scope?.fail(error);
+	}
+
 	/** Abandons the incarnation immediately, without waiting for it to stop. */
 	kill(): void {
 		if (this.#worker === undefined || this.#scope === undefined) return;

@@ -18,14 +18,20 @@ export class RestartBudget {
 
 	/** Records a restart at a monotonic time in milliseconds. Returns false if the budget is exhausted. */
 	spend(nowMs: number): boolean {
+		if (this.remaining(nowMs) <= 0) return false;
 		this.#times ??= new RingQueue();
+		this.#times.push(nowMs);
+		return true;
+	}
+
+	/** Returns the number of restarts that are still allowed at a monotonic time in milliseconds. */
+	remaining(nowMs: number): number {
+		if (this.#times === undefined) return this.#maxRestarts;
 		const oldest = nowMs - this.#withinMs;
 		for (let time = this.#times.peek(); time !== undefined && time < oldest; time = this.#times.peek()) {
 			this.#times.shift();
 		}
-		if (this.#times.length >= this.#maxRestarts) return false;
-		this.#times.push(nowMs);
-		return true;
+		return this.#maxRestarts - this.#times.length;
 	}
 
 	clear(): void {

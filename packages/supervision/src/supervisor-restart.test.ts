@@ -250,3 +250,22 @@ describe("events and tree", () => {
 		});
 	});
 });
+
+it("refuses a requested crash that would exceed the restart limit, counting pending restarts", async () => {
+	const clock = new FakeClock({ startMs: 0 });
+	const ids = ["a", "b", "c"];
+	const supervisor = new Supervisor(
+		"root",
+		{ strategy: "one_for_one", maxRestarts: 2, clock },
+		ids.map((id) => ({ id, create: () => ({}) })),
+	);
+	const crash = (id: string) => supervisor.crashChild(id, new Error("requested"));
+	await supervisor.start();
+	expect(ids.map(crash)).toEqual([true, true, false]);
+	expect(() => crash("a")).toThrow("a is not running");
+	await expect.poll(() => supervisor.tree().children!.map(({ restarts }) => restarts)).toEqual([1, 1, 0]);
+	expect(crash("c")).toBe(false);
+	await clock.advance(5_001);
+	expect(crash("c")).toBe(true);
+	await supervisor.stop();
+});

@@ -140,6 +140,22 @@ export class Supervisor implements SupervisingWorker {
 		return true;
 	}
 
+	/**
+	 * Crashes a running child with `error`, unless its restart would make this supervisor give up.
+	 *
+	 * @returns whether the child has crashed
+	 * @throws SupervisionError `unavailable` if the child is not running
+	 */
+	crashChild(id: string, error: unknown): boolean {
+		const child = this.#children.get(id);
+		if (child?.state !== "up") throw new SupervisionError("unavailable", `${id} is not running`);
+		// The budget counts a crash only when its recovery begins.
+		const pending = this.#children.inOrder().filter(({ state }) => state === "crashed").length;
+		if (this.#budget.remaining(this.#clock.monotonic()) <= pending) return false;
+		child.crash(error);
+		return true;
+	}
+
 	/** Returns a child's running worker, or undefined if the child does not exist or is down. */
 	child(id: string): Worker | undefined {
 		return this.#children.get(id)?.worker;

@@ -44,4 +44,5 @@ export interface ServerParts extends WebParts {
 	readonly isDraining: () => boolean;
 	/** Returns the live supervision tree. */
 	readonly tree: () => TreeNode;
+	readonly crashWorker: (id: string) => void;
 }

@@ -335,6 +335,8 @@ async function adminStory(ask: Ask): Promise<void> {
 	if (error !== null) throw new Error(error);
 	await ask("GET", `/api/admin/backups/${backups[0].name}`);
 	await ask("PUT", "/api/admin/modules/CircadianScheduler", { body: { mode: "on" } });
+	await ask("POST", "/api/admin/workers/CircadianScheduler/crash");
+	await ask("GET", "/api/map-tiles");
 	await ask("POST", "/api/admin/load", { body: { label: "normal" } });
 	await ask("GET", "/api/admin/resources");
 	const at = "/api/admin/resources/users";

@@ -51,6 +51,11 @@ export class AdminApi {
 		});
 	}
 
+	/** Crashes a worker, which its supervisor then restarts. */
+	async crashWorker(id: string, node?: string): Promise<void> {
+		await this.#client.request(`/api/admin/workers/${id}/crash${onNode(node)}`, { method: "POST" });
+	}
+
 	/** Overrides the load level. Null removes the override. */
 	async setLoad(label: SystemLoad | null, node?: string): Promise<void> {
 		await this.#client.request(`/api/admin/load${onNode(node)}`, { method: "POST", body: { label } });

@@ -4,11 +4,13 @@ import { BIO_MODULES } from "../../bio/decision-log.ts";
 import type { ModuleModes } from "../../bio/module-modes.ts";
 import { nodeQuery } from "../../infrastructure/cluster/routes-on-owner.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
+import { CRASHABLE_WORKERS } from "../../web/admin/crash-worker.ts";
 import type { Dashboard } from "../../web/admin/dashboard.ts";
 
 interface DashboardRoutesContext {
 	readonly dashboard: Dashboard;
 	readonly modes: ModuleModes;
+	readonly crashWorker: (id: string) => void;
 }
 
 const params = z.object({ module: z.enum(BIO_MODULES).describe("A module of the biomimetic layer.") });
@@ -17,12 +19,15 @@ const body = z.object({
 		"`shadow` computes and records decisions without applying them; `off` disables the module.",
 	),
 });
+const workerParams = z.object({
+	worker: z.enum([...CRASHABLE_WORKERS.keys()]).describe("A worker whose restart loses no data."),
+});
 const tags = ["operations"];
 
-/** Routes for the node's status overview and the modes of its biomimetic modules. */
+/** Routes for the node's status overview, its workers and the modes of its biomimetic modules. */
 export async function dashboardRoutes(
 	app: TypedApp,
-	{ dashboard, modes }: DashboardRoutesContext,
+	{ crashWorker, dashboard, modes }: DashboardRoutesContext,
 ): Promise<void> {
 	app.get(
 		"/api/admin/overview",
@@ -36,6 +41,24 @@ export async function dashboardRoutes(
 			},
 		},
 		() => dashboard.overview(),
+	);
+
+	app.post(
+		"/api/admin/workers/:worker/crash",
+		{
+			config: { permission: "operations:change", audit: "crash a worker", node: "of query" },
+			schema: {
+				summary: "Crash a worker, so that its supervisor restarts it",
+				tags,
+				params: workerParams,
+				querystring: nodeQuery,
+				response: { 200: workerParams },
+			},
+		},
+		({ params: { worker } }) => {
+			crashWorker(worker);
+			return { worker };
+		},
 	);
 
 	app.put(

@@ -63,7 +63,11 @@ export function adminRoutesPart({ breakers, clock, config, parts }: Base, server
 			});
 		},
 		routes: async (app) => {
-			await dashboardRoutes(app, { dashboard: admin.dashboard, modes: bio.modes });
+			await dashboardRoutes(app, {
+				dashboard: admin.dashboard,
+				modes: bio.modes,
+				crashWorker: server.crashWorker,
+			});
 			await loadRoutes(app, { load });
 			await routesOnOwner(app, BACKUP_CLAIM, async (own) => {
 				await backupRoutes(own, backup.backups);

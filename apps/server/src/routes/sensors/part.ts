@@ -9,6 +9,7 @@ import type { ServerParts } from "../server-parts.ts";
 import { alertRoutes } from "./alert-routes.ts";
 import { displayRoutes } from "./display-routes.ts";
 import { linkRoutes } from "./link-routes.ts";
+import { mapRoutes } from "./map-routes.ts";
 import { measureRoutes } from "./measure-routes.ts";
 import { noteRoutes } from "./note-routes.ts";
 import { offerRoutes } from "./offer-routes.ts";
@@ -36,6 +37,7 @@ export function sensorRoutesPart({ clock, config, parts }: Base, server: ServerP
 	const clockOffset = (id: string): number => registry.lookup(id)?.clockOffsetMs ?? 0;
 	return parts.make({
 		routes: async (app) => {
+			mapRoutes(app, config.settings.MAP_TILES ?? null);
 			await displayRoutes(app, {
 				directory,
 				hardware,

@@ -1,7 +1,31 @@
+import { z } from "zod";
 import { flag, list } from "../../setting-kinds.ts";
 
-/** Settings for running behind a reverse proxy. */
+/** The host must be valid in a content security policy, and the map fills in no other placeholders. */
+function isTileUrl(url: string): boolean {
+	const placeholders = url
+		.match(/\{.*?\}/g)
+		?.sort()
+		.join("");
+	return /^https?:\/\/[a-z\d.-]+(:\d+)?\//i.test(url) && URL.canParse(url) && placeholders === "{x}{y}{z}";
+}
+
+/** Settings for running behind a reverse proxy, and for the content that pages load from other hosts. */
 export const httpSettings = {
+	MAP_TILES: z
+		.string()
+		.transform((text) => {
+			const [url = "", ...words] = text.trim().split(/\s+/);
+			return { url, attribution: words.join(" ") };
+		})
+		.refine(({ attribution, url }) => isTileUrl(url) && attribution !== "", {
+			error:
+				"expected an HTTP or HTTPS URL with {z}, {x}, {y} and no other placeholder, then a space and the attribution",
+		})
+		.optional()
+		.describe(
+			"Tile URL and attribution for [street maps](web-ui.md#maps). Tiles reveal the viewed positions to their server.",
+		),
 	METRICS_LOCAL: flag
 		.optional()
 		.describe(

@@ -20,8 +20,9 @@ const CONTENT_SECURITY_POLICY = {
 };
 
 /** Restricts what pages may load. @param relay URL of an Iroh relay on another host, to which they may connect. */
-export async function addSecurityHeaders(app: TypedApp, relay?: string): Promise<void> {
+export async function addSecurityHeaders(app: TypedApp, relay?: string, tileUrl?: string): Promise<void> {
 	const directives = structuredClone(CONTENT_SECURITY_POLICY);
+	if (tileUrl !== undefined) directives["img-src"].push(new URL(tileUrl).origin);
 	if (relay !== undefined) {
 		const { origin } = new URL(relay);
 		directives["connect-src"].push(origin, origin.replace("http", "ws"));

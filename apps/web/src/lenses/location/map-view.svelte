@@ -7,7 +7,10 @@ import Maximize from "@lucide/svelte/icons/maximize";
 import Minus from "@lucide/svelte/icons/minus";
 import Plus from "@lucide/svelte/icons/plus";
 import { untrack } from "svelte";
+import { rest } from "../../api/rest-client.ts";
+import { person } from "../../stores/account/me.svelte.ts";
 import { theme } from "../../stores/account/theme.svelte.ts";
+import { Loaded } from "../../ui/loaded.svelte.ts";
 import { formatLength } from "./geodesy.ts";
 import type { MapTrack } from "./map-track.ts";
 import { TrackMap } from "./track-map.ts";
@@ -32,6 +35,14 @@ let caption = $state("");
 /** The part of the caption that names the grid's origin. Hidden on phones for lack of space. */
 let counted = $state("");
 let failed = $state(false);
+
+const setting = new Loaded(
+	rest.request<{ tiles: { url: string; attribution: string } | null }>("/api/map-tiles"),
+);
+const tiles = $derived(setting.value?.tiles);
+$effect(() => {
+	if (tiles) map?.showTiles(tiles.url);
+});
 
 $effect(() => {
 	const made = new TrackMap(host, {
@@ -121,6 +132,11 @@ $effect(() => map?.measureIn(reader().system));
 			>{caption}<span class="phone:hidden">{counted}</span>
 			· {failed ? "borders could not be loaded" : "borders: Natural Earth"}</span
 		>
+		{#if tiles}
+			<span>{tiles.attribution}</span>
+		{:else if tiles === null && person.isOperator}
+			<span><a class="pointer-events-auto underline" href="/help/web-ui#maps">Add streets</a></span>
+		{/if}
 	</p>
 	<p class="hint" role="status" aria-live="off">{summary}</p>
 </div>

@@ -23,10 +23,13 @@ const HIT_RADIUS_PX = 22;
 /** Zoom level for a single position: a few hundred metres across. */
 const PLACE_ZOOM = 17;
 
+/** Many tile servers end at this level, so closer views enlarge its tiles. */
+const MAX_TILE_ZOOM = 18;
+
 /**
- * A track map without map tiles. Draws vector country borders, a grid in metres or degrees, trails and positions.
+ * A track map. Draws vector country borders, a grid in metres or degrees, trails and positions.
  *
- * All data comes from the app's own server. The map makes no third-party requests.
+ * The map makes no third-party requests unless {@link showTiles} is called.
  */
 export class TrackMap {
 	readonly #map: L.Map;
@@ -70,6 +73,11 @@ export class TrackMap {
 		this.#map.on("zoomend", () => void this.#refine());
 		this.restyle();
 		void this.#refine();
+	}
+
+	/** Covers the land and borders with raster tiles. They remain visible where a tile fails to load. */
+	showTiles(url: string): void {
+		L.tileLayer(url, { maxNativeZoom: MAX_TILE_ZOOM, maxZoom: this.#map.getMaxZoom() }).addTo(this.#map);
 	}
 
 	/** Sets the tracks. Positions older than `brightFromMs` (epoch ms) are drawn faded. */

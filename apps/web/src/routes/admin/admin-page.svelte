@@ -1,5 +1,7 @@
 <script lang="ts">
+import { adminApi } from "../../api/admin-api.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
+import { router } from "../../stores/navigation/router.svelte.ts";
 import EmptyState from "../../ui/empty-state.svelte";
 import Loading from "../../ui/loading.svelte";
 import Problem from "../../ui/problem.svelte";
@@ -26,6 +28,16 @@ const isUsed = $derived(overview?.modules.find(({ module }) => module === "Resou
 const sub = $derived(
 	overview === undefined ? "" : `${overview.sensors.online} of ${overview.sensors.known} sensors online`,
 );
+
+async function crash(workerId: string): Promise<void> {
+	await adminApi.crashWorker(workerId, board.node);
+	await board.refresh();
+}
+
+function showLinkedCard(): void {
+	router.arrivals;
+	document.getElementById(location.hash.slice(1))?.scrollIntoView({ block: "center" });
+}
 </script>
 
 <PageHeader title="Operations" {sub}>
@@ -48,10 +60,11 @@ const sub = $derived(
 	{#if board.error}
 		<Problem class="px-5.5 pt-2" message={board.error.message} />
 	{/if}
-	<div class="page cards">
+	<div class="page cards" {@attach showLinkedCard}>
 		{#if board.nodes.length > 0}
 			<NodesCard nodes={board.nodes} selected={board.node} onselect={(node) => board.show(node)} />
 		{/if}
+		<TreeCard tree={overview.tree} {crash} />
 		<div class="column vstack gap-3.5">
 			{#if overview.checks}
 				<ChecksCard checks={overview.checks} />
@@ -81,14 +94,13 @@ const sub = $derived(
 			<EventsCard wires={overview.wires} />
 		</div>
 		<div class="column vstack gap-3.5">
-			<BackupsCard />
 			<AttentionCard {overview} />
 			<ModulesCard
 				modules={overview.modules}
 				onmode={(module, mode) => board.act((api) => api.setMode(module, mode))}
 			/>
+			<BackupsCard />
 			<JobsCard jobs={overview.jobs} now={overview.at} />
-			<TreeCard tree={overview.tree} />
 		</div>
 	</div>
 {/if}
@@ -126,17 +138,13 @@ const sub = $derived(
 		grid-template-columns: minmax(0, 1fr);
 	}
 
-	/* In the single-column layout, the expert cards come last. */
+	/* In the single-column layout, the expert card comes last. */
 	.column {
 		display: contents;
 	}
 
 	.cards :global([data-testid="wires-card"]) {
 		order: 1;
-	}
-
-	.cards :global([data-testid="tree-card"]) {
-		order: 2;
 	}
 }
 </style>

@@ -2,12 +2,17 @@
 import type { DashboardNode } from "@sensocto/protocol";
 import TreeBranch from "./tree-branch.svelte";
 
-const { depth, node }: { depth: number; node: DashboardNode } = $props();
+interface Props {
+	node: DashboardNode;
+	/** The IDs from below the root down to this node. */
+	path: readonly string[];
+	selected: DashboardNode | undefined;
+	onselect: (path: readonly string[]) => void;
+}
 
-/**
- * Number of tree levels that start expanded. Deeper nodes, such as the children of dynamic supervisors, are collapsed.
- */
-const OPEN_DEPTH = 2;
+const { node, path, selected, onselect }: Props = $props();
+
+const startsOpen = $derived(path.length === 0 || node.children?.some(({ can_crash }) => can_crash));
 </script>
 
 {#snippet line()}
@@ -30,16 +35,16 @@ const OPEN_DEPTH = 2;
 	{/if}
 {/snippet}
 
-<li>
+<li class:w-full={node.children?.length}>
 	{#if node.children && node.children.length > 0}
-		<details open={depth < OPEN_DEPTH}>
+		<details open={startsOpen}>
 			<summary>
 				{@render line()}
 				<small class="text-caption">{node.children.length + (node.more ?? 0)}</small>
 			</summary>
-			<ul>
+			<ul class="flex flex-wrap gap-x-1">
 				{#each node.children as child (child.id)}
-					<TreeBranch node={child} depth={depth + 1} />
+					<TreeBranch node={child} path={[...path, child.id]} {selected} {onselect} />
 				{/each}
 				{#if node.more}
 					<li class="leaf pl-4.5"><small class="text-caption">and {node.more} more, all running</small></li>
@@ -47,13 +52,22 @@ const OPEN_DEPTH = 2;
 			</ul>
 		</details>
 	{:else}
-		<span class="leaf pl-4.5">{@render line()}</span>
+		<button
+			type="button"
+			class="leaf min-w-11 rounded-lg px-2 hover:bg-surface-2 aria-pressed:bg-surface-2 aria-pressed:inset-ring aria-pressed:inset-ring-(--accent)"
+			class:font-semibold={node.can_crash}
+			class:text-soft={!node.can_crash}
+			aria-pressed={node === selected}
+			onclick={() => onselect(path)}
+		>
+			{@render line()}
+		</button>
 	{/if}
 </li>
 
 <style>
 ul {
-	padding-left: 18px;
+	padding-left: 10px;
 	margin-left: 5px;
 	border-left: 1px solid var(--line);
 }
@@ -62,7 +76,8 @@ summary,
 .leaf {
 	display: flex;
 	align-items: center;
-	gap: 8px;
+	flex-wrap: wrap;
+	gap: 0 8px;
 	min-height: 28px;
 	white-space: nowrap;
 }
@@ -82,7 +97,8 @@ details[open] > summary::before {
 }
 
 @media (max-width: 760px) {
-	summary {
+	summary,
+	.leaf {
 		min-height: var(--touch);
 	}
 }

@@ -8,6 +8,7 @@ const nodeFields = z.object({
 	strategy: z.string().optional(),
 	restarts: z.int(),
 	last_error: z.string().optional(),
+	can_crash: z.boolean().optional().describe("Whether an admin may crash this worker."),
 	since: z.number().describe("Server time at which the node entered its state, in ms."),
 	mailbox: z.int().optional().describe("Number of messages queued in its mailbox."),
 	more: z.int().optional().describe("Number of children that are not listed."),

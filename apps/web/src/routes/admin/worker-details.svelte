@@ -1,0 +1,75 @@
+<script lang="ts">
+import type { DashboardNode } from "@sensocto/protocol";
+import { Attempt } from "../../api/attempt.svelte.ts";
+import { entriesByLens } from "../../lenses/lens-entries.ts";
+import { directory } from "../../stores/directory.svelte.ts";
+import { counted } from "../../text/counted.ts";
+import { dateTimeText } from "../../text/date-text.ts";
+import type { LensEntry } from "../../tiles/lens-entry.ts";
+import SignalTile from "../../tiles/signal-tile.svelte";
+import Problem from "../../ui/problem.svelte";
+import { previewEntries } from "../home/preview-entries.ts";
+
+interface Props {
+	supervisor: DashboardNode;
+	worker: DashboardNode;
+	crash: (workerId: string) => Promise<void>;
+}
+
+const { supervisor, worker, crash }: Props = $props();
+
+const attempt = new Attempt();
+let isConfirming = $state(false);
+/** A live signal to watch during the crash. It appears only then, because viewing it changes its attention level. */
+let signal = $state.raw<LensEntry>();
+
+const alsoRestarted = $derived.by(() => {
+	const { children = [], strategy } = supervisor;
+	if (strategy === "one_for_one") return [];
+	const group = strategy === "rest_for_one" ? children.slice(children.indexOf(worker)) : children;
+	return group.filter((child) => child !== worker).map(({ id }) => id);
+});
+
+function toggleConfirmation(): void {
+	isConfirming = !isConfirming;
+	const online = directory.sensors.filter(({ status }) => status === "online");
+	[signal] = previewEntries(online, entriesByLens(online, []).get("") ?? []);
+}
+
+function confirm(): Promise<void> {
+	isConfirming = false;
+	return attempt.run(() => crash(worker.id));
+}
+</script>
+
+<div class="vstack gap-2 rounded-xl border border-line p-3 wrap-anywhere" data-testid="worker-details">
+	<h3 class="font-semibold">{worker.id}</h3>
+	<p class="text-soft" role="status">
+		<span>{worker.state === "up" ? `Running since ${dateTimeText(worker.since)}` : worker.state}</span>
+		{#if worker.restarts > 0}
+			<b class="block text-warn">{counted(worker.restarts, "restart")}</b>
+		{/if}
+	</p>
+	{#if alsoRestarted.length === 0}
+		<p>If it crashes, no other worker restarts.</p>
+	{:else}
+		<p>If it crashes, these restart with it: {alsoRestarted.join(", ")}</p>
+	{/if}
+	{#if worker.can_crash}
+		<div class="cluster gap-2">
+			<button type="button" class="btn" onclick={toggleConfirmation}>
+				{isConfirming ? "Cancel" : "Crash this worker…"}
+			</button>
+			{#if isConfirming}
+				<button type="button" class="btn btn-primary" onclick={confirm}>Crash it now</button>
+				<p class="note">The crash is real, and the audit log records it.</p>
+			{/if}
+		</div>
+	{:else}
+		<p class="note">You can crash only the workers in bold, whose restart is tested to lose no data.</p>
+	{/if}
+	<Problem message={attempt.problem} />
+	{#if signal}
+		<SignalTile sensorId={signal.sensorId} attributeId={signal.attributeId} />
+	{/if}
+</div>
