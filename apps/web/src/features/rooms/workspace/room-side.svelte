@@ -1,4 +1,5 @@
 <script lang="ts">
+import type { SharedMedia, SharedObject3D } from "@sensocto/protocol";
 import { SvelteSet } from "svelte/reactivity";
 import { router } from "../../../stores/navigation/router.svelte.ts";
 import { word } from "../../../text/word.ts";
@@ -34,6 +35,28 @@ $effect(() => {
 });
 const unused = $derived(surfaces.filter(({ name }) => !opened.has(name)));
 
+/** The surfaces that have a picture. Music needs no space. */
+const pictures = $derived(
+	surfaces.filter(({ name }) => {
+		const shared = live.surface<Partial<SharedMedia | SharedObject3D>>(name);
+		return shared?.items?.some(({ id, kind }) => id === shared.player?.item_id && kind !== "audio");
+	}),
+);
+/** The surface that the room has used last. It stays, so that a pause does not change the layout. */
+let lastUsed = $state<string>();
+$effect(() => {
+	if (live.surface<SharedMedia>("media")?.player.state === "playing") lastUsed = "media";
+	else if (live.surface<SharedObject3D>("object3d")?.control.holder) lastUsed = "object3d";
+});
+/** The surface that takes the main area of a wide screen. */
+const main = $derived(pictures.find(({ name }) => name === (router.query.get("panel") ?? lastUsed)));
+const offered = $derived([
+	...(main ? [{ name: "signals", label: "Signals" }] : []),
+	...surfaces.filter(
+		(surface) => surface !== main && (unused.includes(surface) || pictures.includes(surface)),
+	),
+]);
+
 const clock = followRoomClock(() => live);
 let now = $state(clock.now());
 $effect(() => {
@@ -42,10 +65,10 @@ $effect(() => {
 });
 </script>
 
-{#if unused.length > 0}
-	<div class="cluster gap-2 text-soft max-[1100px]:hidden">
+{#if offered.length > 0}
+	<div class="cluster -order-2 gap-2 text-soft max-[1100px]:hidden">
 		Show…
-		{#each unused as { label, name } (name)}
+		{#each offered as { label, name } (name)}
 			<button type="button" class="chip" onclick={() => router.setQuery({ panel: name })}>
 				{word(label)}
 			</button>
@@ -54,7 +77,12 @@ $effect(() => {
 {/if}
 {#each surfaces.filter((surface) => !unused.includes(surface)) as { name } (name)}
 	{@const Panel = panelOf(name)}
-	<div class="part vstack gap-3.5" class:selected={panel === name} data-part={name}>
+	<div
+		class="part vstack gap-3.5"
+		class:selected={panel === name}
+		data-part={name}
+		class:main={main?.name === name}
+	>
 		<Panel {live} mayForce={live.mayChange} {clock} {now} />
 	</div>
 {/each}

@@ -104,6 +104,29 @@ aside {
 	display: none;
 }
 
+/* A video or a scene swaps places with the signals. Moving its element instead would restart the player. */
+@media (min-width: 1101px) {
+	.room:has(:global(.part.main)) {
+		aside {
+			order: -2;
+			padding-inline: 22px 0;
+		}
+
+		.edge {
+			order: -1;
+		}
+	}
+
+	aside > :global(:is(.main, .selected:not([data-part="people"]))) {
+		order: -1;
+	}
+
+	aside :global(:is(video, iframe, .come, .screen)) {
+		width: 100%;
+		max-height: 56dvh;
+	}
+}
+
 @media (max-width: 1100px) {
 	.panels {
 		display: flex;

@@ -17,6 +17,7 @@ import { expectedPosition, isOverdue } from "./follower.ts";
 import MediaScreen from "./media-screen.svelte";
 import PlayableSource from "./playable-source.svelte";
 import type { RoomEvents } from "./player.ts";
+import sampleUrl from "./sample.webm?url";
 
 const { live, mayForce, clock, now }: SurfaceProps<PlaylistRoom> = $props();
 
@@ -96,6 +97,13 @@ function toggle(): Promise<void> {
 	return act(isPlaying ? "pause" : "play");
 }
 
+async function sampleVideo(): Promise<File> {
+	// Browsers allow playback only if it is unlocked during the tap.
+	audio.unlock();
+	const response = await fetch(sampleUrl);
+	return new File([await response.blob()], "Pendulum wave.webm");
+}
+
 /** Returns the callbacks that forward player events to the room. */
 const eventsOf = (id: string): RoomEvents => ({
 	ended: () => {
@@ -118,6 +126,7 @@ const eventsOf = (id: string): RoomEvents => ({
 	accept="audio/*,video/*"
 	placeholder="YouTube or file link"
 	testid="media-file"
+	sample={{ create: sampleVideo, onAdded: () => act("play") }}
 >
 	{#if item && shown && player}
 		{#if shown.title !== ""}

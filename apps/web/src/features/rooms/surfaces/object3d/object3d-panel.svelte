@@ -29,6 +29,7 @@ const looks = throttleLatest(SEND_INTERVAL_MS, (camera: Camera) => void playlist
 	choose="show"
 	accept=".ply,.splat,.ksplat,.spz,.sog,.glb"
 	testid="scene-file"
+	sample={{ create: async () => (await import("./sample-scene.ts")).sampleScene() }}
 >
 	{#if item}
 		{#key item.id}

@@ -3,7 +3,7 @@ import Upload from "@lucide/svelte/icons/upload";
 import { Attempt } from "../../../../api/attempt.svelte.ts";
 import Problem from "../../../../ui/problem.svelte";
 import { linkTitle } from "./link-title.ts";
-import { uploadFile } from "./upload.ts";
+import { type Sample, uploadFile } from "./upload.ts";
 
 interface Props {
 	roomId: string;
@@ -14,12 +14,15 @@ interface Props {
 	placeholder?: string;
 	add: (url: string, title: string) => Promise<unknown>;
 	testid: string;
+	/** Offered in addition to the user's own files. */
+	sample: Sample | undefined;
 }
 
-const { roomId, mayUpload, accept, placeholder, add, testid }: Props = $props();
+const { roomId, mayUpload, accept, placeholder, add, testid, sample }: Props = $props();
 
 const attempt = new Attempt();
 let address = $state("");
+let isAddingSample = $state(false);
 let sending = $state.raw<{ name: string; part: number; stop: AbortController }>();
 
 const paste = (event: SubmitEvent) => {
@@ -30,10 +33,21 @@ const paste = (event: SubmitEvent) => {
 	});
 };
 
-async function send(input: HTMLInputElement): Promise<void> {
+function sendSelected(input: HTMLInputElement): Promise<void> {
 	const files = [...(input.files ?? [])];
 	// Otherwise selecting the same file again, e.g. after a failure, fires no change event.
 	input.value = "";
+	return send(files);
+}
+
+async function sendSample({ create, onAdded }: Sample): Promise<void> {
+	isAddingSample = true;
+	await attempt.run(async () => send([await create()]));
+	isAddingSample = false;
+	if (attempt.problem === "") onAdded?.();
+}
+
+async function send(files: readonly File[]): Promise<void> {
 	for (const file of files) {
 		const stop = new AbortController();
 		const { name } = file;
@@ -81,9 +95,14 @@ async function send(input: HTMLInputElement): Promise<void> {
 				{accept}
 				multiple
 				data-testid={testid}
-				onchange={(event) => send(event.currentTarget)}
+				onchange={(event) => sendSelected(event.currentTarget)}
 			>
 		</label>
+		{#if sample}
+			<button type="button" class="btn" disabled={isAddingSample} onclick={() => sendSample(sample)}>
+				Try a sample
+			</button>
+		{/if}
 	{/if}
 </div>
 {#if sending}

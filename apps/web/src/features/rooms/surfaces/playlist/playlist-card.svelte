@@ -5,6 +5,7 @@ import ControlBar from "../control/control-bar.svelte";
 import AddFiles from "./add-files.svelte";
 import Playlist from "./playlist.svelte";
 import type { Shared, SharedPlaylist } from "./shared-playlist.svelte.ts";
+import type { Sample } from "./upload.ts";
 
 interface Props {
 	playlist: SharedPlaylist<Shared>;
@@ -24,11 +25,12 @@ interface Props {
 	/** Placeholder of the link input; undefined if only files are accepted. */
 	placeholder?: string;
 	testid: string;
+	sample: Sample;
 	/** Renders the current item. */
 	children: Snippet;
 }
 
-const { playlist, roomId, mayForce, now, choose, children, ...words }: Props = $props();
+const { playlist, roomId, mayForce, now, choose, sample, children, ...words }: Props = $props();
 
 const { act, ask, attempt } = $derived(playlist);
 const { isMine, item, shared, takesPart } = $derived(playlist);
@@ -68,6 +70,7 @@ const isEmpty = $derived(item === undefined);
 					mayUpload={!playlist.peer}
 					accept={words.accept}
 					testid={words.testid}
+					sample={shared.items.length === 0 ? sample : undefined}
 					placeholder={words.placeholder}
 					add={(url, title) => ask({ do: "add", url, title })}
 				/>

@@ -1,5 +1,11 @@
 import { ApiError } from "../../../../api/api-error.ts";
 
+/** A file that an empty playlist offers. It is uploaded like any other. */
+export interface Sample {
+	readonly create: () => Promise<File>;
+	readonly onAdded?: () => void;
+}
+
 /** Options for {@link uploadFile}. */
 export interface Upload {
 	readonly roomId: string;
