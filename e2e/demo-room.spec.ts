@@ -7,7 +7,7 @@ test.use({ settings: { DEMO_ROOM: "true" } });
 
 // This test comes first, because the absent person returns with the next session.
 test("Home lists the demo's people who need their host, and People sorts them", async ({ page }) => {
-	await page.goto("/");
+	await page.goto("/?view=next");
 	const lines = page.getByRole("region", { name: "Needs attention" }).getByRole("listitem");
 	const [unwell, absent, behind] = [
 		/Simulated 2\s*Felt bad 4 times in a row/,
@@ -18,7 +18,7 @@ test("Home lists the demo's people who need their host, and People sorts them", 
 	await expectUsable(page, page.getByRole("navigation", { name: "Main" }));
 	await page.getByRole("button", { name: "Dismiss: Simulated 6" }).click();
 	const later = await page.context().newPage();
-	await later.goto("/");
+	await later.goto("/?view=next");
 	await expect(later.getByRole("region", { name: "Needs attention" }).getByRole("listitem")).toHaveText([
 		unwell,
 		behind,
@@ -45,7 +45,7 @@ test("one click on Home enters the demo room, whose earlier sessions have report
 }) => {
 	const sessions = () => platform.api<{ sessions: object[] }>(`/api/rooms/${DEMO_ROOM_ID}/sessions`);
 	await expect(async () => expect((await sessions()).sessions).toHaveLength(6)).toPass();
-	await page.goto("/");
+	await page.goto("/?view=next");
 	await page.getByRole("link", { name: "Open a report" }).click();
 	const outcome = page.getByTestId("report-outcome");
 	await expect(outcome.getByRole("link", { name: /Simulated \d \d+.%/ })).toHaveCount(5);

@@ -26,7 +26,7 @@ connectors:
         attributes:
           - type: geolocation
             generator: track
-            params: { recording: cerknicko-jezero }
+            params: { recording: cerknicko-jezero, max_speed: 1.8 }
   - id: demo-circle
     name: Breathing circle
     sensors:
@@ -100,3 +100,10 @@ connectors:
             params: { mean: 62, spread: 0, sd: 4, diurnal: -9 }
           - type: pressure
             rate: 0.1
+      - id: demo-motion
+        name: Handheld
+        type: imu
+        activity: handheld
+        attributes:
+          - type: quaternion
+            rate: 10

@@ -38,7 +38,7 @@ connectors:
         attributes:
           - type: geolocation
             generator: track
-            params: { recording: cerknicko-jezero }
+            params: { recording: cerknicko-jezero, max_speed: 1.8 }
       - id: gps-replay-mountain
         name: Recorded mountain walk
         type: tracker

@@ -86,7 +86,6 @@ export class DemoRoom implements Worker {
 			...DEFAULT_DETAILS,
 			name: "Demo room (simulated)",
 			description: "Everyone in this room is simulated, and so are its earlier sessions.",
-			calls_enabled: false,
 		};
 		// After a crash during this step, the room may exist, or even be deleted.
 		if (!(await rows.ids()).has(DEMO_ROOM_ID)) await store.make(await owner(), details, DEMO_ROOM_ID);

@@ -1,5 +1,5 @@
 <script lang="ts">
-import { untrack } from "svelte";
+import { type Snippet, untrack } from "svelte";
 import { directory } from "../stores/directory.svelte.ts";
 import { loadWhenSafe } from "../stores/load-when-safe.svelte.ts";
 import { inLine, word } from "../text/word.ts";
@@ -26,9 +26,11 @@ interface Props {
 	allHref: string;
 	/** The user's tile layout for the view of all sensors. The other views use its order. */
 	layout?: ViewLayout;
+	/** A further action for a lens without signals. */
+	emptyAction?: Snippet;
 }
 
-const { byLens, lens, search = "", clear, allHref, layout }: Props = $props();
+const { byLens, lens, search = "", clear, allHref, layout, emptyAction }: Props = $props();
 
 const found = $derived(byLens.get(lens?.id ?? "") ?? []);
 // In the view of all sensors, TileGrid applies the layout.
@@ -64,6 +66,7 @@ const own = $derived(lens?.layout === "own" && lens.load ? new Loaded(loadWhenSa
 				<button type="button" class="btn btn-primary" onclick={clear}>Clear the search</button>
 			{:else}
 				<a class="btn btn-primary" href={allHref}>Show all sensors</a>
+				{@render emptyAction?.()}
 			{/if}
 		{/snippet}
 	</EmptyState>

@@ -24,32 +24,33 @@ $effect(() => {
 		><Octopus />Sensocto</a
 	>
 	<PaletteButton />
-	<div class="mt-1 grid gap-0.5">
-		{#each mainEntries() as entry (entry.href)}
-			<NavLink {entry} {page} />
-		{/each}
-	</div>
-	<div class="mt-1 grid border-t border-line pt-1">
-		<NavGroup
-			id="nav-group-tools"
-			label="Sensor tools"
-			entries={SENSOR_TOOLS}
-			{page}
-			isOpen={usage.usesSensorTools}
-			toggle={() => usage.sensorTools.choose(usage.usesSensorTools ? "closed" : "open")}
-		/>
-		{#if person.isOperator}
+	<div class="-mx-1 min-h-24 flex-1 overflow-y-auto px-1 pb-1 [scrollbar-width:thin]">
+		<div class="mt-1 grid gap-0.5">
+			{#each mainEntries() as entry (entry.href)}
+				<NavLink {entry} {page} />
+			{/each}
+		</div>
+		<div class="mt-2 grid border-t border-line pt-1">
 			<NavGroup
-				id="nav-group-admin"
-				label="Administration"
-				entries={ADMIN_PAGES}
+				id="nav-group-tools"
+				label="Sensor tools"
+				entries={SENSOR_TOOLS}
 				{page}
-				isOpen={isAdminOpen}
-				toggle={() => (isAdminOpen = !isAdminOpen)}
+				isOpen={usage.usesSensorTools}
+				toggle={() => usage.sensorTools.choose(usage.usesSensorTools ? "closed" : "open")}
 			/>
-		{/if}
+			{#if person.isOperator}
+				<NavGroup
+					id="nav-group-admin"
+					label="Administration"
+					entries={ADMIN_PAGES}
+					{page}
+					isOpen={isAdminOpen}
+					toggle={() => (isAdminOpen = !isAdminOpen)}
+				/>
+			{/if}
+		</div>
 	</div>
-	<span class="grow flex-1"></span>
 	<NavLink entry={HELP} {page} />
 	<PersonLink />
 	<ThemeSwitch />
@@ -66,5 +67,17 @@ nav {
 	padding: 18px 12px;
 	flex-direction: column;
 	gap: 4px;
+}
+
+@media (max-height: 860px) and (pointer: fine) {
+	nav {
+		padding-block: 8px;
+		gap: 2px;
+	}
+
+	nav :global(.nav-entry) {
+		min-height: 28px;
+		padding-block: 0;
+	}
 }
 </style>

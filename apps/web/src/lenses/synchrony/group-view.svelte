@@ -19,9 +19,16 @@ interface Props {
 const { entries, kind, title, label }: Props = $props();
 
 const groups = $derived(connectorGroups(entries, (id) => directory.get(id)));
-const chosen = $derived(groups.find(({ id }) => id === router.query.get("group")));
 const roomId = $derived(router.match?.page === "room" ? router.match.params.id : undefined);
 const isWhole = $derived(roomId !== undefined || (router.match?.page === "lobby" && !router.query.get("q")));
+/** Separate groups have no common rhythm, so the lobby opens on the first, unless that would hide a person without a group. */
+const opensOnGroup = $derived(
+	isWhole &&
+		roomId === undefined &&
+		groups.flatMap((group) => group.sensors).length === new Set(entries.map(({ sensorId }) => sensorId)).size,
+);
+const initial = $derived(opensOnGroup && !router.query.has("everyone") ? groups[0] : undefined);
+const chosen = $derived(groups.find(({ id }) => id === router.query.get("group")) ?? initial);
 const sensors = $derived(groupSensors(entries, isWhole, chosen));
 </script>
 
@@ -35,7 +42,7 @@ const sensors = $derived(groupSensors(entries, isWhole, chosen));
 					class="chip"
 					aria-pressed={chosen === undefined}
 					data-testid="group-all"
-					onclick={() => router.setQuery({ group: null })}
+					onclick={() => router.setQuery({ group: null, everyone: "1" })}
 				>
 					Everyone
 				</button>
@@ -45,7 +52,7 @@ const sensors = $derived(groupSensors(entries, isWhole, chosen));
 						class="chip"
 						aria-pressed={chosen === group}
 						data-testid="group-{group.id}"
-						onclick={() => router.setQuery({ group: group.id })}
+						onclick={() => router.setQuery({ group: group.id, everyone: null })}
 					>
 						{group.name} <span class="count text-muted">{group.sensors.length}</span>
 					</button>

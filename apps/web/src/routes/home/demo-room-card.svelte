@@ -1,14 +1,10 @@
 <script lang="ts">
 import type { RoomView } from "@sensocto/protocol";
 import { Attempt } from "../../api/attempt.svelte.ts";
-import { meeting } from "../../features/meeting/meeting.svelte.ts";
 import { DemoHistory } from "../../features/practice/demo-history.svelte.ts";
-import { roomHref } from "../../features/rooms/room-api.ts";
-import { reportHref, sessionApi } from "../../features/sessions/session-api.ts";
-import { audio } from "../../stores/audio.svelte.ts";
-import { callNow } from "../../stores/call-now.svelte.ts";
-import { router } from "../../stores/navigation/router.svelte.ts";
+import { reportHref } from "../../features/sessions/session-api.ts";
 import Problem from "../../ui/problem.svelte";
+import { enterDemoRoom } from "./enter-demo-room.ts";
 
 const { room }: { room: RoomView } = $props();
 
@@ -17,22 +13,6 @@ const RINGS = [1, 2, 3, 4, 5, 6];
 
 const attempt = new Attempt();
 const demo = new DemoHistory();
-
-/** Enters the stage without measuring or sending anything, and starts a paced session unless one is running. */
-function enter(): Promise<void> {
-	audio.unlock();
-	return attempt.run(async () => {
-		if (!(await sessionApi.inRoom(room.id)).some(({ to }) => to === null))
-			await sessionApi.start(room.id, "Demo session (simulated)", [
-				{ name: "Paced breathing", duration_s: 300, paced: true },
-				{ name: "Rest", duration_s: 120, paced: false },
-			]);
-		if (callNow.room?.id !== room.id) meeting.leave();
-		meeting.roomId = room.id;
-		meeting.open(room);
-		router.navigate(roomHref(room.id));
-	});
-}
 </script>
 
 <section class="card-surface cluster gap-x-5 gap-y-3 p-4" aria-labelledby="demo-room" data-testid="demo-room">
@@ -56,7 +36,9 @@ function enter(): Promise<void> {
 		<p class="text-soft">Six simulated people follow the pacer in the demo room.</p>
 	</div>
 	<div class="cluster gap-2 phone:w-full phone:*:flex-auto">
-		<button type="button" class="btn btn-primary" onclick={enter}>Enter the demo room</button>
+		<button type="button" class="btn btn-primary" onclick={() => attempt.run(() => enterDemoRoom(room))}>
+			Enter the demo room
+		</button>
 		{#if demo.last}
 			<a class="btn" href={reportHref(demo.last.id)}>Open a report</a>
 		{/if}

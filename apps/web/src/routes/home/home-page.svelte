@@ -3,6 +3,7 @@ import { DEMO_ROOM_ID } from "@sensocto/protocol";
 import { untrack } from "svelte";
 import { DEMO_SENSOR_ID } from "../../api/demo-names.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
+import { planApi } from "../../features/practice/plan-api.ts";
 import SavedViewList from "../../features/viewer/saved/saved-view-list.svelte";
 import { person } from "../../stores/account/me.svelte.ts";
 import { myRooms } from "../../stores/account/my-rooms.svelte.ts";
@@ -11,6 +12,7 @@ import { directory } from "../../stores/directory.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
 import { word } from "../../text/word.ts";
+import { Loaded } from "../../ui/loaded.svelte.ts";
 import Loading from "../../ui/loading.svelte";
 import NoAccess from "../lobby/no-access.svelte";
 import ConcernList from "./concern-list.svelte";
@@ -27,17 +29,26 @@ const VIEWS = [
 /** More cards would push the people who need attention off the screen. */
 const MAX_GROUPS = 3;
 
+const exploresDemo = $derived(usage.exploresDemo);
+const plans = $derived(exploresDemo ? new Loaded(planApi.mine()) : undefined);
+const awaitsPlans = $derived(plans !== undefined && !plans.value && !plans.error);
+const hasRealPlan = $derived(plans?.value?.plan && plans.value.plan.room_id !== DEMO_ROOM_ID);
+/** If the server is unreachable, only the practice works. */
+const opensLive = $derived(usage.isMaker || (exploresDemo && !hasRealPlan && !plans?.error));
+
 /** Home stays on the screen when a connection returns, because the user may be starting a practice. */
 let wasShown = $state(false);
 /** Home waits for what decides its view, so that the view does not change under the user's finger. */
 const isKnown = $derived(
-	wasShown || session.announced || (directory.known && (myRooms.all !== undefined || myRooms.problem !== "")),
+	wasShown ||
+		session.announced ||
+		(directory.known && !awaitsPlans && (myRooms.all !== undefined || myRooms.problem !== "")),
 );
 $effect(() => {
 	if (isKnown) wasShown = true;
 });
 const chosen = $derived(VIEWS.find(({ id }) => id === router.query.get("view"))?.id);
-const view = $derived(chosen ?? (usage.isMaker ? "live" : "next"));
+const view = $derived(chosen ?? usage.homeView.value ?? (opensLive ? "live" : "next"));
 const hasBothViews = $derived(view === "live" || person.isOperator || usage.isMaker || usage.usesSensorTools);
 const demoRoom = $derived(myRooms.all?.find(({ id, my_role }) => id === DEMO_ROOM_ID && my_role === "owner"));
 const groups = $derived(myRooms.groups.slice(0, MAX_GROUPS));
@@ -81,12 +92,23 @@ $effect(() => {
 		{#if hasBothViews}
 			<nav class="hstack gap-2" aria-label="Views">
 				{#each VIEWS as { id, label } (id)}
-					<a class="chip" href="/?view={id}" aria-current={id === view ? "page" : undefined}>{word(label)}</a>
+					<a
+						class="chip"
+						href="/?view={id}"
+						aria-current={id === view ? "page" : undefined}
+						onclick={() => usage.homeView.choose(id)}
+						>{word(label)}</a
+					>
 				{/each}
 			</nav>
 		{/if}
 		<RunningSessions />
 		{#if view === "live"}
+			{#if person.isOperator}
+				{#await import("./next-steps.svelte") then { default: NextSteps }}
+					<NextSteps {demoRoom} />
+				{/await}
+			{/if}
 			<SavedViewList />
 			<SensorConsole />
 		{:else}

@@ -3,6 +3,7 @@ import ShareCard from "../../features/share/share-card.svelte";
 import { entriesByLens } from "../../lenses/lens-entries.ts";
 import { shareWearerColors } from "../../lenses/people/share-wearer-colors.svelte.ts";
 import { favorites } from "../../stores/account/favorites.svelte.ts";
+import { usage } from "../../stores/account/usage.svelte.ts";
 import { directory } from "../../stores/directory.svelte.ts";
 import SignalTile from "../../tiles/signal-tile.svelte";
 import Loading from "../../ui/loading.svelte";
@@ -33,8 +34,7 @@ const entries = $derived(
 {:else}
 	<div class="home">
 		<div class="main grid gap-5.5 min-w-0">
-			<AtAGlance {sensors} />
-			<section class="phone:-order-1" aria-labelledby="live-now">
+			<section aria-labelledby="live-now">
 				<div class="hstack justify-between mb-2.5">
 					<h2 id="live-now">Live now</h2>
 					<a
@@ -50,9 +50,11 @@ const entries = $derived(
 					{/each}
 				</div>
 			</section>
+			<AtAGlance {sensors} />
 		</div>
 		<div class="side grid gap-5.5 min-w-0">
-			<div class="phone:-order-2"><ConcernList {sensors} /></div>
+			<!-- Simulated problems are not urgent. -->
+			<div class={[!usage.exploresDemo && "phone:-order-2"]}><ConcernList {sensors} /></div>
 			<UnusualList {sensors} />
 			<ShareCard />
 			<MyRooms />

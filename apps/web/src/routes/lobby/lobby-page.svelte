@@ -13,6 +13,7 @@ import LensChips from "../../lenses/lens-chips.svelte";
 import { entriesByLens, matchesSearch } from "../../lenses/lens-entries.ts";
 import LensView from "../../lenses/lens-view.svelte";
 import { findLens, LENSES } from "../../lenses/registry.ts";
+import { person } from "../../stores/account/me.svelte.ts";
 import { directory } from "../../stores/directory.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
@@ -152,7 +153,15 @@ const hrefOf = (id: string): string => router.keeping(["q", LAYOUT_PARAMETER], r
 					clear={() => router.setQuery({ q: null })}
 					allHref="/lobby"
 					{layout}
-				/>
+				>
+					{#snippet emptyAction()}
+						{#if lens && person.isOperator}
+							{#await import("./scenario-offer.svelte") then { default: ScenarioOffer }}
+								<ScenarioOffer lensId={lens.id} />
+							{/await}
+						{/if}
+					{/snippet}
+				</LensView>
 			</div>
 		{/if}
 	</Workspace>

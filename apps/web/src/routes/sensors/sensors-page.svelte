@@ -25,7 +25,7 @@ import { readTableQuery, type SortKey, sortedBy, type TableQuery, writeTableQuer
 
 const phone = new MediaQuery("max-width: 760px");
 
-let isConnecting = $state(false);
+let isConnecting = $state(router.query.has("connect"));
 const query = $derived(readTableQuery(router.query));
 /** Update once per second. Faster changes would make the ages unreadable. */
 const second = $derived(Math.floor(pulse.tick / 4));

@@ -1,3 +1,4 @@
+import { DEMO_ROOM_ID } from "@sensocto/protocol";
 import { untrack } from "svelte";
 import { directory } from "../directory.svelte.ts";
 import { person } from "./me.svelte.ts";
@@ -11,6 +12,8 @@ class Usage {
 	readonly sensorTools = new StoredChoice("sensor_tools", ["open", "closed"]);
 	/** What the user came to do. Undefined until they have answered the question of an empty server. */
 	readonly purpose = new StoredChoice("purpose", ["host", "practise", "devices"]);
+	/** The view of Home that the user selected last. */
+	readonly homeView = new StoredChoice("home_view", ["next", "live"]);
 
 	readonly #ownsDevice = $derived.by(() => {
 		const { isOperator, me } = person;
@@ -30,6 +33,14 @@ class Usage {
 		return this.#ownsDevice || (this.#runsServerWithoutRoom && purpose === "devices");
 	}
 
+	/** Whether the user runs the demo, and has no device, no room with other people and no other purpose. */
+	get exploresDemo(): boolean {
+		if (!person.isOperator || this.#ownsDevice || (this.purpose.value ?? "devices") !== "devices")
+			return false;
+		const hasGroup = myRooms.all?.some(({ member_count }) => member_count > 1);
+		return !hasGroup && myRooms.hosted.some(({ id }) => id === DEMO_ROOM_ID);
+	}
+
 	/** Whether the user runs a server that is still empty, and has not chosen a purpose. */
 	get isNew(): boolean {
 		if (!this.#runsServerWithoutRoom || this.purpose.value !== undefined || !directory.known) return false;
@@ -43,7 +54,7 @@ class Usage {
 
 	get usesSensorTools(): boolean {
 		const choice = this.sensorTools.value;
-		return choice === undefined ? this.isMaker : choice === "open";
+		return choice === undefined ? this.isMaker || this.exploresDemo : choice === "open";
 	}
 }
 
