@@ -38,7 +38,10 @@ test("the navigation and Home follow what a person does", async ({ browser, page
 	await expect(entriesOf(page)).toHaveText([/Sensocto/, "Home", "Progress", "Rooms", "Help", "nia"]);
 	await page.keyboard.press("Control+k");
 	await page.getByTestId("palette-input").fill("alarms");
-	await page.getByRole("option", { name: /^Alarms/ }).click();
+	await page
+		.getByRole("option", { name: /^Alarms/ })
+		.first()
+		.click();
 	await navigateTo(page, "home");
 	await page.reload();
 	await expect(page.getByTestId("nav-lobby"), "a used group stays open").toBeVisible();

@@ -54,6 +54,14 @@ test("sensor page", async ({ page }) => {
 	await save("sensor", page);
 });
 
+test("viewer", async ({ page }) => {
+	const signals = "demo-mitdb-208/ecg,demo-person-1/ecg,demo-person-1/respiration,demo-person-1/heartrate";
+	await page.setViewportSize({ width: 1360, height: 760 });
+	await openSettled(page, `/compare?signals=${signals}&window=10000`);
+	await fillPlots(page, 15);
+	await save("viewer", page);
+});
+
 test("alarm and export dialogs", async ({ page }) => {
 	await page.goto("/sensors/demo-station");
 	await page.getByTestId("time-freeze").click();

@@ -80,7 +80,6 @@ export default defineConfig({
 				".",
 				"../../packages",
 				"../../docs",
-				"../../README.md",
 				"../../SECURITY.md",
 				"../server/src/bio/novelty/README.md",
 				"../server/src/storage/iroh/README.md",

@@ -13,11 +13,13 @@ const OTHER_PAGES = new Map([
 	["packages/client/README.md", "client"],
 ]);
 
+const INDEX = "docs/README.md";
+
 /** Stands for the URL of an image, which only the bundler knows. */
 const IMAGE = /__IMAGE_(\d+)__/g;
 
 /**
- * Returns a plugin that turns imported Markdown files into pages of the manual, and the README into its contents.
+ * Returns a plugin that turns imported Markdown files into pages of the manual, and the index into its contents.
  *
  * @param root repository root
  */
@@ -30,7 +32,7 @@ export function manual(root: string): Plugin {
 			handler(markdown, id) {
 				const file = normalizePath(path.relative(root, id));
 				const images: string[] = [];
-				const content = file === "README.md" ? contentsOf(markdown) : pageOf(markdown, file, images);
+				const content = file === INDEX ? contentsOf(markdown) : pageOf(markdown, file, images);
 				const imports = images.map(
 					(image, index) => `import image${index} from ${JSON.stringify(`./${image}`)};`,
 				);
@@ -94,19 +96,19 @@ function pageOf(markdown: string, file: string, images: string[]): ManualPage {
 	return { name: nameOf(file)!, title: sections[0]!.title, sections };
 }
 
-/** Reads the README's table of pages. A row without a link starts a group. */
+/** Reads the index's table of pages. A row without a link starts a group. */
 function contentsOf(markdown: string): ManualGroup[] {
 	const table = new Marked()
 		.lexer(markdown)
 		.find((token): token is Tokens.Table => token.type === "table" && token.header[0].text === "Page");
-	if (table === undefined) throw new Error("The README has no table of pages.");
-	const parser = createParser("README.md", []);
+	if (table === undefined) throw new Error("The index has no table of pages.");
+	const parser = createParser(INDEX, []);
 	const groups: { title: string; entries: ManualGroup["entries"][number][] }[] = [];
 	for (const [page, about] of table.rows) {
 		const links = page!.tokens.filter((token): token is Tokens.Link => token.type === "link");
 		if (links.length === 0) groups.push({ title: page!.text.replaceAll("*", ""), entries: [] });
 		for (const { href, text } of links) {
-			const url = urlOf(href, "README.md");
+			const url = urlOf(href, INDEX);
 			const html = parser.parseInline(about!.text, { async: false });
 			if (url !== undefined) groups.at(-1)!.entries.push({ url, html, title: text });
 		}

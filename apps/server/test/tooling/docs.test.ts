@@ -84,7 +84,7 @@ describe("the documentation", () => {
 		const links = pages.flatMap((page) =>
 			relativeLinks(path.join(ROOT, page)).map((link) => ({ page, link })),
 		);
-		expect(links).toContainEqual({ page: "README.md", link: "docs/errors.md" });
+		expect(links).toContainEqual({ page: "docs/README.md", link: "errors.md" });
 		expect(links.filter(({ page, link }) => !resolves(path.join(ROOT, page), link))).toEqual([]);
 	});
 });

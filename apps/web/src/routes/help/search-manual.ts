@@ -1,5 +1,6 @@
 import MiniSearch from "minisearch";
-import { CONTENTS, PAGES } from "./manual-pages.ts";
+import { CONTENTS } from "./manual-contents.ts";
+import { PAGES } from "./manual-pages.ts";
 
 /** A section that matches a query. */
 export interface ManualMatch {

@@ -43,6 +43,11 @@ export const OTHER_PAGES: Readonly<Record<Exclude<PageName, PublicPage | InNavig
 			detail: "users, tokens, audit log",
 			isForOperators: true,
 		},
-		"iroh-gossip": { href: "/iroh-gossip", title: "Other servers", detail: "page", isForOperators: true },
+		"iroh-gossip": {
+			href: "/iroh-gossip",
+			title: "Other servers",
+			detail: "Iroh, peers, room documents",
+			isForOperators: true,
+		},
 		mailbox: { href: "/dev/mailbox", title: "Mailbox", detail: "page", isForOperators: true },
 	};

@@ -5,6 +5,8 @@ export interface PaletteItem {
 	readonly title: string;
 	/** The item's type or a short description. */
 	readonly detail: string;
+	/** Further words that find the item. */
+	readonly keywords?: string;
 	readonly href?: string;
 	readonly run?: () => void;
 }
@@ -28,8 +30,8 @@ export interface FoundSensor extends Found {
 /** Returns the items in which every word of `text` is a prefix of some word. */
 export function matching(items: readonly PaletteItem[], text: string): PaletteItem[] {
 	const wanted = text.toLowerCase().split(/\s+/).filter(Boolean);
-	return items.filter(({ detail, title }) => {
-		const words = `${title} ${detail}`.toLowerCase().split(/[\s,]+/);
+	return items.filter(({ detail, keywords = "", title }) => {
+		const words = `${title} ${detail} ${keywords}`.toLowerCase().split(/[\s,]+/);
 		return wanted.every((start) => words.some((word) => word.startsWith(start)));
 	});
 }

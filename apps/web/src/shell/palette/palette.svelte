@@ -29,7 +29,14 @@ const views = $derived(
 		href,
 	})),
 );
-const items = $derived([...matching(views, text), ...found, ...matching(own, text)]);
+const topicModule = new Loaded(import("./topic-items.ts"));
+const topics = $derived(text.trim() === "" ? [] : (topicModule.value?.topicItems() ?? []));
+const items = $derived([
+	...matching(views, text),
+	...found,
+	...matching(own, text),
+	...matching(topics, text),
+]);
 const active = $derived(items[Math.min(at, items.length - 1)]);
 
 $effect(() => dialog?.showModal());

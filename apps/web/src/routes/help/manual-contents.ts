@@ -1,0 +1,9 @@
+import type { ManualGroup } from "./manual.ts";
+
+const index = import.meta.glob<ManualGroup[]>("../../../../../docs/README.md", {
+	eager: true,
+	import: "default",
+});
+
+/** The manual's contents, which load without its pages. The first groups are for hosts and participants. */
+export const CONTENTS: readonly ManualGroup[] = Object.values(index)[0]!;
