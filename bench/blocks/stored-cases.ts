@@ -126,6 +126,7 @@ export async function queryCases(rig: Rig): Promise<void> {
 		ticket: `GET /api/rooms/${room.id}/ticket`,
 		"stream of 4 000 signals": `GET /api/stream?sensors=${many}&attributes=${times(8, (n) => `a${n}`)}&duration_s=0.1`,
 		dashboard: "GET /api/admin/overview",
+		"crash of a worker": "POST /api/admin/workers/HomeostaticTuner/crash",
 		"table of sensors": "GET /api/admin/resources/sensors?limit=200",
 		"deletion of samples": `DELETE /api/sensors/ecg/samples?${DAY}`,
 		"deletion of data": `DELETE /api/sensors/day/data?${DAY}`,
