@@ -93,6 +93,8 @@ test("a guest joins a new room by link, sees live signals and is removed", async
 	await phone.request.post("/api/auth/guest", { data: { name: "Cy" } });
 	await phone.reload();
 	await phone.getByTestId("join-open").click();
+	// Joining recreates the header, which closes its controls.
+	await expect(phone.getByTestId("join")).toBeVisible();
 	await phone.getByTestId("controls").click();
 	await expect(phone.getByTestId("mark")).toBeVisible();
 	await phone.getByRole("button", { name: "Members", exact: true }).click();
