@@ -91,3 +91,18 @@ it("lets a visible gateway continue with its backlog, without hiding the wait of
 	await rig.drain();
 	expect(rig.handled).toEqual(["v0", "v1", "gateway0", "v2", "v3"]);
 });
+
+it("keeps its turns short while connections arrive, but lets no frame wait for more than 10 s", async () => {
+	const rig = new Rig();
+	rig.receive("v", VISIBLE, 100);
+	rig.receive("u", UNWATCHED, 100);
+	const handledAfter = async (ms: number) => {
+		const before = rig.handled.length;
+		rig.now += ms;
+		rig.queue.accepted();
+		while (rig.handled.length === before) await setImmediate();
+		return rig.handled.length - before;
+	};
+	expect(await handledAfter(5_000)).toBe(2);
+	expect(await handledAfter(5_000)).toBe(196);
+});

@@ -10,6 +10,9 @@ const SLICE_MS = 10;
  */
 const CATCH_UP = { visible: 1 / 30, unwatched: 1 / 100 } as const;
 
+/** A frame that has waited for this many ms is handled in any case. A client reconnects if its heartbeat gets no reply in 30 s. */
+const MAX_WAIT_MS = 10_000;
+
 interface Waiting {
 	/** Monotonic time in ms. */
 	readonly since: number;
@@ -35,6 +38,8 @@ export class DeviceQueue {
 	/** Monotonic time in ms of the first frame in this turn of the event loop. */
 	#turnStartedAt: number | undefined;
 	#isServing = false;
+	/** Whether the server has accepted a connection since the last slices. */
+	#hasAccepted = false;
 
 	constructor(clock: Clock, isSaturated: () => boolean) {
 		this.#clock = clock;
@@ -70,6 +75,11 @@ export class DeviceQueue {
 		});
 	}
 
+	/** Keeps the next turn short after a new connection, because others may be waiting to be accepted. */
+	accepted(): void {
+		this.#hasAccepted = true;
+	}
+
 	#waitOf([oldest]: readonly Waiting[]): number {
 		return oldest === undefined ? 0 : this.#clock.monotonic() - oldest.since;
 	}
@@ -91,17 +101,20 @@ export class DeviceQueue {
 			await new Promise<void>((resolve) => this.#clock.setTimeout(resolve, 0));
 			await this.#serveSlice(this.#visible, CATCH_UP.visible);
 			await this.#serveSlice(this.#unwatched, CATCH_UP.unwatched);
+			this.#hasAccepted = false;
 		}
 		this.#isServing = false;
 	}
 
 	async #serveSlice(waiting: Waiting[], catchUp: number): Promise<void> {
 		if (waiting.length === 0) return;
-		const end = this.#clock.monotonic() + Math.max(SLICE_MS / 2, catchUp * this.#waitOf(waiting));
+		const catchUpMs = this.#hasAccepted ? 0 : catchUp * this.#waitOf(waiting);
+		const end = this.#clock.monotonic() + Math.max(SLICE_MS / 2, catchUpMs);
+		const overdueSince = this.#clock.monotonic() - MAX_WAIT_MS;
 		do {
 			waiting.shift()!.proceed();
 			// The connection handles its frames in microtasks, which all run before this callback.
 			await new Promise<void>((resolve) => process.nextTick(resolve));
-		} while (waiting.length > 0 && this.#clock.monotonic() < end);
+		} while (waiting.length > 0 && (this.#clock.monotonic() < end || waiting[0]!.since < overdueSince));
 	}
 }
