@@ -34,7 +34,7 @@ const OPTIONAL = [
 /** Styles without which a page is still usable. Most are part of daisyUI. */
 const COSMETIC =
 	`animation-timeline details-content forced-color-adjust interpolate-size open page picker picker-icon
-	resize scope scrollbar-color scrollbar-gutter selection starting-style text-wrap transition-behavior`.split(
+	resize scope scrollbar-color scrollbar-gutter scrollbar-width selection starting-style text-wrap transition-behavior`.split(
 		/\s+/,
 	);
 
