@@ -3,6 +3,7 @@ import { RESTRICTED_ROUTES } from "../../src/policy/restricted.ts";
 import { AUTH_REQUIRED, Caller, push } from "../harness/access-fixture.ts";
 import { BrowserSession, register } from "../harness/browser-session.ts";
 import { type Deployment, oneServer, twoNodes } from "../harness/deployments.ts";
+import { queryDatabase } from "../harness/query-database.ts";
 
 let rig: Deployment;
 let host: Caller;
@@ -136,6 +137,34 @@ it("lets a host's link take part in its room, and in no other", async () => {
 		"restricted_sign_in",
 	);
 });
+
+it.skipIf(process.env.ACCESS_CLUSTER)(
+	"pauses all sensors while another writer locks them in the opposite order",
+	async () => {
+		const { guest, room, sensor } = await participant();
+		const second = `${sensor}-second`;
+		await guest.feed(second);
+		await guest.ok("POST", `${room.path}/sensors/${second}`);
+		const pause = (paused: boolean) => guest.ok("PATCH", `/api/me/rooms/${room.id}/sensors`, { paused });
+		// This stores the sensors' rows.
+		await pause(true);
+		await pause(false);
+		const query = (text: string) => queryDatabase(rig.server.dataDir, text);
+		const writer = query(`set deadlock_timeout = '20s'; do $$ begin
+			update sensors set updated_at = now() where external_id = '${second}';
+			for turn in 1..250 loop
+				exit when exists (select from pg_locks where locktype = 'advisory' and pg_backend_pid() = any(pg_blocking_pids(pid)));
+				perform pg_sleep(0.02);
+			end loop;
+			update sensors set updated_at = now() where external_id = '${sensor}';
+		end $$`);
+		await expect
+			.poll(() => query("select from pg_stat_activity where wait_event = 'PgSleep'"), { timeout: 10_000 })
+			.toHaveLength(1);
+		await Promise.all([writer, pause(true)]);
+		for (const id of [sensor, second]) expect(await host.status(`/api/sensors/${id}`)).toBe(404);
+	},
+);
 
 it("closes every route to a host's link that is not on the list, also after a restart", async () => {
 	const { device, guest, room, sensor } = await linked();

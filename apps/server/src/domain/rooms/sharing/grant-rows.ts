@@ -8,6 +8,12 @@ import { isGuestId } from "../../../policy/identity.ts";
 import type { StoredPractice } from "../../practice/practice-events.ts";
 import type { RoomEvent } from "../room.ts";
 
+/** SQLSTATE `deadlock_detected`. */
+const DEADLOCK = "40P01";
+
+/** Number of times that a change runs if deadlocks abort it. */
+const MAX_ATTEMPTS = 3;
+
 /** A stored {@link Sharing}, with its sensor and room. */
 export interface StoredSharing {
 	readonly roomId: string;
@@ -136,12 +142,22 @@ export class GrantRows {
 		await db.insertInto("outbox").values(this.#outbox.row(roomId, event)).execute();
 	}
 
-	/** Runs `work` in a transaction that locks the grants of sensors and people. Their fixed order prevents deadlocks. */
-	lockAll<T>(ids: readonly string[], work: (db: Kysely<Schema>) => Promise<T>): Promise<T> {
-		return this.#kysely.transaction().execute(async (db) => {
-			for (const id of new Set(ids.toSorted())) await lockGrants(db, id);
-			return work(db);
-		});
+	/**
+	 * Runs `work` in a transaction that locks the grants of sensors and people in a fixed order.
+	 *
+	 * The history's writers update the same sensors in any order, so `work` runs again after a deadlock.
+	 */
+	async lockAll<T>(ids: readonly string[], work: (db: Kysely<Schema>) => Promise<T>): Promise<T> {
+		for (let attempt = 1; ; attempt++) {
+			try {
+				return await this.#kysely.transaction().execute(async (db) => {
+					for (const id of new Set(ids.toSorted())) await lockGrants(db, id);
+					return work(db);
+				});
+			} catch (error) {
+				if ((error as { code?: unknown }).code !== DEADLOCK || attempt === MAX_ATTEMPTS) throw error;
+			}
+		}
 	}
 
 	/** Runs `work` in a transaction that locks a sensor. `running` is a transaction to use instead of a new one. */

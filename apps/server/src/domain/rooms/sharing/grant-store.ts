@@ -161,11 +161,11 @@ export class GrantStore {
 				moments.set(step.sensorId, await momentOf(this.#context, step.sensorId));
 		}
 		const serverMs = clock.now();
-		/** The sensors that are private in memory, and whose visibility no step has replaced. */
-		const privateIds = new Set([...moments.keys()].filter((id) => this.#isPrivate(id)));
+		const privateInMemory = [...moments.keys()].filter((id) => this.#isPrivate(id));
 		const storeLocked = (
 			step: SensorStep | VisibilityStep,
 			transaction: SensorTransaction,
+			privateIds: Set<string>,
 		): Promise<Effect> => {
 			const now = { ...moments.get(step.sensorId)!, serverMs };
 			if (step.of === "sensor")
@@ -175,10 +175,13 @@ export class GrantStore {
 		};
 		const ids = steps.map((step) => (step.of === "practice" ? step.personId : step.sensorId));
 		return rows.lockAll(ids, async (db) => {
+			/** The sensors that are private in memory, and whose visibility no step has replaced. */
+			const privateIds = new Set(privateInMemory);
 			const effects: Effect[] = [];
 			for (const step of steps) {
 				if (step.of === "practice") effects.push(await this.#storePractice(db, step, serverMs));
-				else effects.push(await rows.lock(step.sensorId, (locked) => storeLocked(step, locked), db));
+				else
+					effects.push(await rows.lock(step.sensorId, (locked) => storeLocked(step, locked, privateIds), db));
 			}
 			return effects;
 		});
