@@ -72,8 +72,8 @@ export class Sensor implements Worker {
 		this.#scope = scope;
 		this.#store = store;
 		this.signals = new SensorSignals(this.#record, store, this.#context);
-		this.#record.sensor = this;
 		this.#pusher = new ConfigPusher(scope, new SensorDevices(this.#record, this.#context));
+		this.#record.sensor = this;
 		if (this.#record.devices.size > 0) this.#pusher.push();
 		if (this.#record.devices.size === 0) this.#startGrace();
 	}

@@ -139,7 +139,10 @@ export class DevicePacing {
 		const isTable = load?.injected === true || load?.memoryProtection === true;
 		if (allocation === undefined || isTable || modes.of("ResourceArbiter") !== "on") return undefined;
 		const offeredMs = windowMs(allocation, streamOf(record, attention));
-		return this.#mayPause(record) ? offeredMs : Math.min(offeredMs, MAX_UNPAUSED_MS);
+		if (!this.#mayPause(record)) return Math.min(offeredMs, MAX_UNPAUSED_MS);
+		// The pause itself lowers the load level, which must not end all pauses together.
+		const staysPaused = record.sensor?.sentPace.paused && RATE_BOUNDS[attention.level(record.id)].pausable;
+		return staysPaused ? Number.POSITIVE_INFINITY : offeredMs;
 	}
 }
 

@@ -54,8 +54,27 @@ it("starts a pause only on a server that has fallen behind, and ends it once the
 	expect(await pausedAt(keepingUp)).toHaveLength(0);
 	expect(await pausedAt(BUSY)).toHaveLength(12);
 	expect(await pausedAt(keepingUp)).toHaveLength(12);
-	expect(await pausedAt({ ...keepingUp, signals: { "event loop": 0.8 } })).toHaveLength(0);
+	expect(await pausedAt({ ...keepingUp, signals: { "event loop": 0.2 } })).toHaveLength(0);
 });
+
+it.each(["critical", "high"])(
+	"resumes a few sensors at a time on a server that is nearly full, at %s load",
+	async (label) => {
+		const { pausedAt, wires } = await setUp(Array(40).fill(500));
+		wires.allocation
+			.produce("ResourceArbiter")
+			.send({ epoch: 1, lambda: 0, pauseBelow: 0, contended: false, reason: "" });
+		let paused = (await pausedAt(BUSY)).length;
+		expect(paused).toBe(40);
+		for (let step = 0; step < 7; step++) {
+			const { length } = await pausedAt({ label, signals: { "event loop": 0.8 }, loopDelayP99Ms: 40 });
+			expect(paused - length).toBeGreaterThan(0);
+			expect(paused - length).toBeLessThanOrEqual(8);
+			paused = length;
+		}
+		expect(paused).toBe(0);
+	},
+);
 
 it("neither pauses a sensor with an alarm nor lengthens its window, unless memory is short", async () => {
 	const { first, pausedAt, watchers, wires } = await setUp(Array(12).fill(500));

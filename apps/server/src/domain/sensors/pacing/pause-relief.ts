@@ -16,19 +16,30 @@ export const BEHIND_MS = 2_000;
 /** Above this mean utilisation, the event loop has no time for the samples that paused devices have buffered. */
 const FULL_USE = 0.9;
 
+/**
+ * Fraction of the sensors that resume in one step, per unit of spare utilisation. If all sent their buffers together, they
+ * would delay the focused sensors by seconds.
+ */
+const RESUME_GAIN = 1.5;
+
+/** Its multiples spread any series of sensors evenly between 0 and 1. */
+const GOLDEN_FRACTION = (Math.sqrt(5) - 1) / 2;
+
 /** How long a decision to allow pauses is kept, in ms. The pause itself lowers the load. */
 const HOLD_MS = 10_000;
 
 /**
  * Decides which sensors would relieve the server by pausing.
  *
- * 1. None would unless memory is short, or the event loop is busy and has fallen behind. They then would until the loop
- *    has time to spare.
+ * 1. None would unless memory is short, or the event loop is busy and has fallen behind. They then resume in steps, as
+ *    the loop has time to spare.
  * 2. The slowest sensors, whose traffic is negligible in total, never would.
  */
 export class PauseRelief {
 	readonly #candidates: () => Iterable<SensorRecord>;
 	#minRate = Number.POSITIVE_INFINITY;
+	/** Fraction of the sensors above that rate that may be paused. */
+	#share = 0;
 	#heldUntil = Number.NEGATIVE_INFINITY;
 	/** The event loop's utilisation in each reading since the last decision. */
 	readonly #uses: number[] = [];
@@ -47,9 +58,10 @@ export class PauseRelief {
 		const uses = this.#uses.splice(0);
 		const meanUse = uses.reduce((sum, each) => sum + each) / uses.length;
 		const isBehind = use >= BUSY_USE && loopDelayP99Ms >= BEHIND_MS;
-		const isStillFull = Number.isFinite(before) && meanUse >= FULL_USE;
+		const resumed = RESUME_GAIN * Math.max(0, FULL_USE - meanUse);
+		this.#share = memoryProtection || isBehind ? 1 : Math.max(0, this.#share - resumed);
 		this.#minRate = Number.POSITIVE_INFINITY;
-		if (memoryProtection || isBehind || isStillFull) {
+		if (this.#share > 0) {
 			this.#minRate = this.#lowestRateToPause();
 			this.#heldUntil = at + HOLD_MS;
 		}
@@ -59,7 +71,8 @@ export class PauseRelief {
 
 	/** Returns whether pausing a sensor would relieve the server. */
 	helps(record: SensorRecord): boolean {
-		return Number.isFinite(this.#minRate) && rateOf(record) >= this.#minRate;
+		const position = (Math.abs(record.order) * GOLDEN_FRACTION) % 1;
+		return position < this.#share && rateOf(record) >= this.#minRate;
 	}
 
 	#lowestRateToPause(): number {
