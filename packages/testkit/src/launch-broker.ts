@@ -30,8 +30,12 @@ export async function launchNats(configuration = ""): Promise<LaunchedService | 
  * Starts `mosquitto` on the loopback interface. Returns undefined if it is not installed.
  *
  * @param wantedPort Default: a free port.
+ * @param options Further lines of its configuration file.
  */
-export async function launchMosquitto(wantedPort?: number): Promise<LaunchedService | undefined> {
+export async function launchMosquitto(
+	wantedPort?: number,
+	options = "",
+): Promise<LaunchedService | undefined> {
 	const program = findProgram("mosquitto");
 	if (program === undefined) return undefined;
 	const directory = mkdtempSync(path.join(tmpdir(), "mosquitto-"));
@@ -39,7 +43,7 @@ export async function launchMosquitto(wantedPort?: number): Promise<LaunchedServ
 	const settings = path.join(directory, "mosquitto.conf");
 	writeFileSync(
 		settings,
-		`listener ${port} 127.0.0.1\nallow_anonymous true\npersistence false\nlog_dest stderr\n`,
+		`listener ${port} 127.0.0.1\nallow_anonymous true\npersistence false\nlog_dest stderr\n${options}\n`,
 	);
 	const broker = await launchProcess(program, ["-c", settings]);
 	await broker.waitForOutput(/running/, READY_MS);

@@ -1,3 +1,5 @@
+import { once } from "node:events";
+import { connect, createServer } from "node:net";
 import type { DashboardOverview } from "@sensocto/protocol";
 import { findProgram, freePort, type LaunchedService, launchMosquitto, waitUntil } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
@@ -122,4 +124,43 @@ it.skipIf(findProgram("mosquitto") === undefined)(
 		await expect.poll(retained, WITHIN).toEqual([]);
 	},
 	240_000,
+);
+
+describe.skipIf(findProgram("mosquitto") === undefined)(
+	"a broker that disconnects after a forbidden request",
+	() => {
+		it("is read without the permission to subscribe to Home Assistant's topics", async () => {
+			const broker = (await launchMosquitto())!;
+			// Mosquitto itself would only refuse the subscription.
+			const guard = createServer((outer) => {
+				const inner = connect(Number(new URL(broker.url).port), "127.0.0.1");
+				outer.on("data", (bytes) =>
+					bytes.includes("homeassistant/") ? outer.destroy() : inner.write(bytes),
+				);
+				outer.on("error", () => {}).on("close", () => inner.destroy());
+				inner.on("error", () => {}).pipe(outer);
+			});
+			await once(guard.listen(0, "127.0.0.1"), "listening");
+			const device = await MqttSubscriber.open(broker.url, ["#"]);
+			await device.client.publishAsync("sensocto/tank/level", "7", { qos: 1, retain: true });
+			const server = await TestServer.launch({ MQTT_BROKER_URL: `mqtt://127.0.0.1:${guard.address().port}` });
+			onTestFinished(
+				async () => void (await Promise.all([device.close(), server.stop(), broker.stop(), guard.close()])),
+			);
+			await expect.poll(async () => (await server.history("tank", "level"))?.v, WITHIN).toEqual([7]);
+		});
+
+		it("gets states and values without the permission to retain them", async () => {
+			const broker = (await launchMosquitto(undefined, "retain_available false"))!;
+			const reader = await MqttSubscriber.open(broker.url, ["#"]);
+			const server = await TestServer.launch({ MQTT_BROKER_URL: broker.url, MQTT_BROKER_PUBLISH: "tank" });
+			onTestFinished(async () => void (await Promise.all([reader.close(), server.stop(), broker.stop()])));
+			await server.request("/api/sensors/tank/data", { method: "POST", body: "level=7" });
+			await expect
+				.poll(() => reader.messages.map(({ topic }) => topic.split("/").at(-1)), WITHIN)
+				.toEqual(expect.arrayContaining(["config", "json"]));
+			await server.request("/api/sensors/tank/data", { method: "POST", body: "level=8" });
+			await expect.poll(() => reader.values("sensocto-live/tank/level"), WITHIN).toContain(8);
+		});
+	},
 );

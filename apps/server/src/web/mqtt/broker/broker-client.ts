@@ -9,6 +9,12 @@ const RECONNECT = { firstMs: 1_000, maxMs: 30_000 };
 
 const REFRESH_MS = 1_000;
 
+/**
+ * RabbitMQ and AWS IoT close the connection after a request that is not permitted. If this many connections in a row end
+ * with their first use of retained messages, the next one does without them.
+ */
+const MAX_UNCONFIRMED = 2;
+
 /** Time for which the last messages may take to reach the broker, in ms. */
 const FLUSH_MS = 5_000;
 
@@ -37,6 +43,7 @@ export class BrokerClient implements Worker {
 	#installation: string | undefined;
 	#session: BrokerSession | undefined;
 	#retries = 0;
+	#unconfirmed = 0;
 	#lastProblem: string | undefined;
 
 	constructor(context: BrokerClientContext) {
@@ -107,8 +114,10 @@ export class BrokerClient implements Worker {
 		client.on("error", (error) => end(error.message || String((error as NodeJS.ErrnoException).code)));
 		client.once("close", () => end("the connection was closed"));
 		client.once("connect", () => {
+			const retains = this.#unconfirmed < MAX_UNCONFIRMED;
+			if (!retains) log.warn("the MQTT broker seems to forbid retained states; continuing without them");
 			try {
-				this.#session = session = new BrokerSession(this.#context, client, identity, lasting);
+				this.#session = session = new BrokerSession(this.#context, client, identity, lasting, retains);
 				session.start();
 			} catch (error) {
 				return fail(error);
@@ -136,6 +145,7 @@ export class BrokerClient implements Worker {
 			return await ended;
 		} finally {
 			this.#session = undefined;
+			this.#unconfirmed = session?.isUnconfirmed ? this.#unconfirmed + 1 : 0;
 			for (const release of releases) release();
 		}
 	}

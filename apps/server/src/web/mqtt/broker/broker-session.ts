@@ -29,14 +29,20 @@ export class BrokerSession {
 	/** The topic on which Home Assistant reports its start, if values are announced to it. */
 	readonly #statusTopic: string | undefined;
 	readonly #logged = new Set<string>();
+	readonly #retains: boolean;
+	/** Number of subscriptions to retained messages that the broker has yet to acknowledge. */
+	#pendingChecks = 0;
 	#isClosed = false;
 
+	/** @param retains whether to retain states, and to look for those of earlier connections. */
 	constructor(
 		context: BrokerSessionContext,
 		client: MqttClient,
 		identity: Identity,
 		lasting: Pick<BrokerPublisherContext, "announced" | "installation">,
+		retains: boolean,
 	) {
+		this.#retains = retains;
 		this.#context = context;
 		this.#client = client;
 		this.#publisher = new BrokerPublisher({
@@ -45,7 +51,7 @@ export class BrokerSession {
 			...lasting,
 			bufferedBytes: () => client.stream.writableLength,
 			publish: (topic, payload) => client.publish(topic, payload),
-			retain: (topic, payload) => client.publish(topic, payload, { retain: true }),
+			retain: (topic, payload) => client.publish(topic, payload, { retain: retains }),
 			failed: () => client.stream.destroy(),
 		});
 		if (context.published.length > 0 && context.discoveryPrefix !== null)
@@ -59,6 +65,11 @@ export class BrokerSession {
 		});
 	}
 
+	/** Whether the broker has yet to respond to the first use of retained messages. */
+	get isUnconfirmed(): boolean {
+		return this.#pendingChecks > 0;
+	}
+
 	/** Subscribes and starts publishing. */
 	start(): void {
 		const { filters, log } = this.#context;
@@ -67,15 +78,7 @@ export class BrokerSession {
 				{ limit: LIMITS.subscriptionsPerViewer },
 				"MQTT_BROKER_PUBLISH matches too many attributes; some sensors are not published",
 			);
-		// An earlier connection may have left messages, even if nothing is published any more.
-		for (const filter of this.#publisher.states?.filters ?? [])
-			this.#client.subscribe(filter, (error) => {
-				if (error)
-					log.info(
-						{ filter, reason: error.message },
-						"cannot check the retained messages at the MQTT broker",
-					);
-			});
+		if (this.#retains) this.#checkRetained();
 		const status = this.#statusTopic;
 		const needsStatus = status !== undefined && !filters.some((filter) => matchesFilter(filter, status));
 		for (const filter of needsStatus ? [status, ...filters] : filters)
@@ -121,6 +124,25 @@ export class BrokerSession {
 		this.#isClosed = true;
 		this.#publisher.close();
 		this.#sensors.close();
+	}
+
+	/** An earlier connection may have left messages, even if nothing is published any more. */
+	#checkRetained(): void {
+		const { log } = this.#context;
+		const filters = this.#publisher.states?.filters ?? [];
+		this.#pendingChecks = filters.length;
+		// The callback of a subscription also runs when the connection closes.
+		this.#client.on("packetreceive", ({ cmd }) => {
+			if (cmd === "suback" && this.isUnconfirmed) this.#pendingChecks--;
+		});
+		for (const filter of filters)
+			this.#client.subscribe(filter, (error) => {
+				if (error)
+					log.info(
+						{ filter, reason: error.message },
+						"cannot check the retained messages at the MQTT broker",
+					);
+			});
 	}
 
 	#rejected(topic: string, reason: string): void {
