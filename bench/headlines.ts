@@ -218,6 +218,17 @@ export const HEADLINES: readonly Headline[] = [
 	})),
 	{ of: "stage", what: "traffic to a phone on that stage", metric: "received by a phone" },
 	{ of: "stage", what: "delay of another person's breath", metric: "breath latency" },
+	...["8 live lanes", "24 hours", "64 channels"].map((view) => ({
+		of: "viewer",
+		what: `CPU time per frame, ${view}`,
+		metric: `${view}: ratio to bare uPlot`,
+		peer: "bare uPlot",
+	})),
+	{
+		of: "viewer",
+		what: "time to a sharp picture of 64 channels",
+		metric: "64 channels: sharp after opening",
+	},
 	{ of: "ui-load", what: "lobby time to interactive", metric: "interactive" },
 	{ of: "ui-frame", what: "browser CPU time per frame with 24 ECGs", metric: "main thread" },
 ];
