@@ -5,6 +5,16 @@ test.afterEach(({ platform }) => platform.setLoad("normal"));
 
 const TEMPERATURE = { attribute_type: "temperature", sampling_rate: 10 };
 
+test("the empty attention card offers a signal to view", async ({ device, page }) => {
+	const sensor = await device({ id: "example", attributes: { temperature: TEMPERATURE } });
+	sensor.play("temperature", () => 20);
+	await page.goto("/admin/dashboard");
+	const card = page.getByTestId("attention-card");
+	await card.getByRole("button", { name: "View a signal here" }).click();
+	await card.getByTestId("tile").hover();
+	await expect(card.getByRole("row", { name: /^example/ })).toContainText("high");
+});
+
 test("the operations page shows attention levels, and a load override reaches the devices", async ({
 	context,
 	device,

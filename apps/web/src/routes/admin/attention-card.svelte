@@ -5,6 +5,7 @@ import { directory } from "../../stores/directory.svelte.ts";
 import { sensorHref } from "../../stores/navigation/route-match.ts";
 import { duration } from "../../text/duration.ts";
 import { word } from "../../text/word.ts";
+import ExampleSignal from "./example-signal.svelte";
 
 const { overview }: { overview: DashboardOverview } = $props();
 
@@ -17,6 +18,8 @@ const WORDS: Readonly<Record<string, string>> = {
 	predicted: "expected",
 	background: "in the background",
 };
+
+let showsSignal = $state(false);
 
 /** Whether a low battery makes the device's send window longer than its attention level requires. */
 function isSparing(sensorId: string): boolean {
@@ -37,8 +40,16 @@ function kindsText(kinds: Record<string, number>): string {
 		<h2 id="attention-title">Attention</h2>
 		<span class="tag">{overview.sensors.attended} of {overview.sensors.online} sensors</span>
 	</header>
+	{#if showsSignal}
+		<ExampleSignal />
+	{/if}
 	{#if overview.attention.length === 0}
 		<p>No sensor is being viewed, so devices send at their lowest rate.</p>
+		{#if overview.sensors.online > 0 && !showsSignal}
+			<p>
+				<button type="button" class="btn" onclick={() => (showsSignal = true)}>View a signal here</button>
+			</p>
+		{/if}
 	{:else}
 		<div class="scroll max-h-82.5 overflow-auto">
 			<table class="facts-table">
@@ -56,7 +67,7 @@ function kindsText(kinds: Record<string, number>): string {
 					{#each overview.attention as row (row.sensor_id)}
 						<tr>
 							<td class="who"><a class="text-link" href={sensorHref(row.sensor_id)}>{row.sensor_name}</a></td>
-							<td data-name="Level">{row.level}</td>
+							<td data-name="Level">{word(row.level)}</td>
 							<td data-name="Why">{kindsText(row.kinds)}</td>
 							<td data-name="Viewers" class="number">{row.viewers}</td>
 							<td data-name="Weight" class="number">{Math.round(row.weight)}</td>

@@ -1,14 +1,10 @@
 <script lang="ts">
 import type { DashboardNode } from "@sensocto/protocol";
 import { Attempt } from "../../api/attempt.svelte.ts";
-import { entriesByLens } from "../../lenses/lens-entries.ts";
-import { directory } from "../../stores/directory.svelte.ts";
 import { counted } from "../../text/counted.ts";
 import { dateTimeText } from "../../text/date-text.ts";
-import type { LensEntry } from "../../tiles/lens-entry.ts";
-import SignalTile from "../../tiles/signal-tile.svelte";
 import Problem from "../../ui/problem.svelte";
-import { previewEntries } from "../home/preview-entries.ts";
+import ExampleSignal from "./example-signal.svelte";
 
 interface Props {
 	supervisor: DashboardNode;
@@ -20,8 +16,7 @@ const { supervisor, worker, crash }: Props = $props();
 
 const attempt = new Attempt();
 let isConfirming = $state(false);
-/** A live signal to watch during the crash. It appears only then, because viewing it changes its attention level. */
-let signal = $state.raw<LensEntry>();
+let showsSignal = $state(false);
 
 const alsoRestarted = $derived.by(() => {
 	const { children = [], strategy } = supervisor;
@@ -32,8 +27,7 @@ const alsoRestarted = $derived.by(() => {
 
 function toggleConfirmation(): void {
 	isConfirming = !isConfirming;
-	const online = directory.sensors.filter(({ status }) => status === "online");
-	[signal] = previewEntries(online, entriesByLens(online, []).get("") ?? []);
+	showsSignal = true;
 }
 
 function confirm(): Promise<void> {
@@ -69,7 +63,7 @@ function confirm(): Promise<void> {
 		<p class="note">You can crash only the workers in bold, whose restart is tested to lose no data.</p>
 	{/if}
 	<Problem message={attempt.problem} />
-	{#if signal}
-		<SignalTile sensorId={signal.sensorId} attributeId={signal.attributeId} />
+	{#if showsSignal}
+		<ExampleSignal />
 	{/if}
 </div>

@@ -20,13 +20,16 @@ const SIGNALS = ["respiration", "heartrate", "rr"].map((attributeId) => ({
 	attributeId,
 }));
 
+/** The lanes show the values at the right edge, which must therefore lie before the last beat. */
+const END_MARGIN_MS = 2_000;
+
 const attempt = new Attempt();
 const demo = new DemoHistory();
 /** The demo's last session, whose phases the viewer shows as events. */
 const recordingHref = $derived.by(() => {
 	const { last } = demo;
 	if (!last?.to) return "/recordings";
-	const endMs = Date.parse(last.to);
+	const endMs = Date.parse(last.to) - END_MARGIN_MS;
 	return `${compareHref(SIGNALS)}&window=${endMs - Date.parse(last.from)}&at=${endMs}`;
 });
 </script>

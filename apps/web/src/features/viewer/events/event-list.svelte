@@ -125,7 +125,7 @@ function goTo(entry: Entry | undefined): void {
 				placeholder="Filter"
 				bind:value={filter}
 			>
-			<ol class="relative max-h-52 overflow-y-auto" bind:this={list}>
+			<ol class="relative max-h-52 divide-y divide-line overflow-y-auto" bind:this={list}>
 				{#each rows as entry, row (entry.note ? `note:${entry.note.id}` : row)}
 					<li class="hstack">
 						<button
