@@ -5,7 +5,7 @@ test.afterEach(({ platform }) => platform.setLoad("normal"));
 
 const TEMPERATURE = { attribute_type: "temperature", sampling_rate: 10 };
 
-test("the empty attention card offers a signal to view", async ({ device, page }) => {
+test("the attention card offers a signal to view", async ({ device, page }) => {
 	const sensor = await device({ id: "example", attributes: { temperature: TEMPERATURE } });
 	sensor.play("temperature", () => 20);
 	await page.goto("/admin/dashboard");

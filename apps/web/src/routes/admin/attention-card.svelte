@@ -42,14 +42,11 @@ function kindsText(kinds: Record<string, number>): string {
 	</header>
 	{#if showsSignal}
 		<ExampleSignal />
+	{:else if overview.sensors.online > 0}
+		<p><button type="button" class="btn" onclick={() => (showsSignal = true)}>View a signal here</button></p>
 	{/if}
 	{#if overview.attention.length === 0}
 		<p>No sensor is being viewed, so devices send at their lowest rate.</p>
-		{#if overview.sensors.online > 0 && !showsSignal}
-			<p>
-				<button type="button" class="btn" onclick={() => (showsSignal = true)}>View a signal here</button>
-			</p>
-		{/if}
 	{:else}
 		<div class="scroll max-h-82.5 overflow-auto">
 			<table class="facts-table">
