@@ -38,6 +38,8 @@ test("an admin crashes a worker and sees its restart beside a live signal", asyn
 	await expect(details).toContainText(/Running since.*1 restart/s);
 	await expect(details.getByTestId("tile")).toHaveAttribute("data-state", "live");
 	await page.getByText("Storage.Supervisor", { exact: true }).click();
+	// The branch must stay open across updates of the dashboard.
+	for (let count = 0; count < 2; count++) await page.waitForResponse(/api\/admin\/overview/);
 	await page.getByRole("button", { name: "Removals" }).click();
 	await expect(details).toContainText("these restart with it: StagingCleaner");
 	await expect(details.getByRole("button")).toHaveCount(0);

@@ -1,5 +1,6 @@
 <script lang="ts">
 import type { DashboardNode } from "@sensocto/protocol";
+import { startsOpen } from "../../ui/starts-open.ts";
 import TreeBranch from "./tree-branch.svelte";
 
 interface Props {
@@ -12,7 +13,7 @@ interface Props {
 
 const { node, path, selected, onselect }: Props = $props();
 
-const startsOpen = $derived(path.length === 0 || node.children?.some(({ can_crash }) => can_crash));
+const hasCrashable = $derived(node.children?.some(({ can_crash }) => can_crash) === true);
 </script>
 
 {#snippet line()}
@@ -37,7 +38,7 @@ const startsOpen = $derived(path.length === 0 || node.children?.some(({ can_cras
 
 <li class:w-full={node.children?.length}>
 	{#if node.children && node.children.length > 0}
-		<details open={startsOpen}>
+		<details {@attach startsOpen(() => path.length === 0 || hasCrashable)}>
 			<summary>
 				{@render line()}
 				<small class="text-caption">{node.children.length + (node.more ?? 0)}</small>

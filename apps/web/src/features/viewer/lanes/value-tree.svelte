@@ -1,6 +1,7 @@
 <script lang="ts">
 import type { JsonValue } from "@sensocto/protocol";
 import { word } from "../../../text/word.ts";
+import { startsOpen } from "../../../ui/starts-open.ts";
 import ValueTree from "./value-tree.svelte";
 
 const { value, depth = 0 }: { value: JsonValue; depth?: number } = $props();
@@ -27,7 +28,7 @@ const count = (nested: JsonValue): string =>
 		{#each entries.slice(0, ENTRIES) as [key, nested] (key)}
 			<li class="py-px wrap-anywhere">
 				{#if typeof nested === "object" && nested !== null}
-					<details open={depth < 1 && Object.keys(nested).length <= OPEN_FIELDS}>
+					<details {@attach startsOpen(() => depth < 1 && Object.keys(nested).length <= OPEN_FIELDS)}>
 						<summary><span class="text-muted">{key}</span> <small>{count(nested)}</small></summary>
 						<ValueTree value={nested} depth={depth + 1} />
 					</details>

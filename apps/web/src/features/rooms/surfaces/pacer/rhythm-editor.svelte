@@ -1,10 +1,10 @@
 <script lang="ts">
 import { BREATH_STAGES, type BreathStage, PACER_LIMITS, roundTo } from "@sensocto/protocol";
 import type { Rhythm } from "@sensocto/protocol/schemas";
-import { untrack } from "svelte";
 import { numberText } from "../../../../text/number-text.ts";
 import { word } from "../../../../text/word.ts";
 import Problem from "../../../../ui/problem.svelte";
+import { startsOpen } from "../../../../ui/starts-open.ts";
 import { exceededLimit, lengthsText, PRESETS, rhythmOf, secondsOf } from "./rhythms.ts";
 
 interface Props {
@@ -60,7 +60,7 @@ function edit(name: "rate" | BreathStage, input: HTMLInputElement, before: numbe
 	</label>
 {/snippet}
 
-<details open={untrack(() => isOpen)}>
+<details {@attach startsOpen(() => isOpen)}>
 	<summary class="touch-target cursor-pointer content-center">
 		Rhythm: {numberText(rhythm.rate, 1)}/min, {lengthsText(rhythm)} s
 	</summary>
