@@ -59,6 +59,12 @@ export const HEADLINES: readonly Headline[] = [
 			peer,
 		})),
 	),
+	...["ECG", "numbered ECG"].map((workload) => ({
+		of: "real-frames",
+		what: `${workload} batches without the heart analysis`,
+		metric: `${workload} without analysis: ratio to batching ws`,
+		peer: "batching ws",
+	})),
 	{ of: "hold-5000", what: "memory per idle connection", metric: "ratio", peer: "Socket.IO" },
 	{ of: "wire-ecg", what: "network traffic of an ECG", metric: "ratio to rows", peer: "JSON rows" },
 	...Object.entries({

@@ -101,6 +101,7 @@ export const TARGETS: Readonly<Record<string, Targets>> = {
 		"weighted age, budget": atMost(370),
 		"load level changes, budget": atMost(10),
 		"window of one focused sensor among ten, budget": atMost(100),
+		"age at 500/s, budget": atMost(230),
 	},
 	crowd: { "*: worst /health/live": NO_SLOWER, "history readers: rejected": atMost(0) },
 	"documents-1000": { "1 000 documents": atMost(400), "longest block": NO_SLOWER },
