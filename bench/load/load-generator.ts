@@ -35,7 +35,7 @@ export const GENERATOR_BUSY_SHARE = 0.9;
 /** The system's C compiler. */
 const COMPILER = "cc";
 
-/** Maximum number of messages per run, regardless of its duration. */
+/** Maximum number of messages in a run without a fixed rate. */
 const MAX_MESSAGES = 50_000_000;
 /** Time allowed for setting up thousands of connections and for draining, in ms. */
 const OVERHEAD_MS = 45_000;
@@ -80,7 +80,9 @@ export class LoadGenerator {
 	): Promise<LoadReport> {
 		const file = join(this.#folder, "plan");
 		writeFileSync(file, plan.toBuffer());
-		const args = [file, port, mode, amount, warmMs, measureMs, MAX_MESSAGES].map(String);
+		// A fixed rate is bounded by its duration, and a long soak must not end early.
+		const maxMessages = mode === "rate" ? Number.MAX_SAFE_INTEGER : MAX_MESSAGES;
+		const args = [file, port, mode, amount, warmMs, measureMs, maxMessages].map(String);
 		const [program = "", ...first] = this.#command;
 		return new Promise((resolve, reject) => {
 			const child = spawn(program, [...first, ...args], {

@@ -14,14 +14,22 @@ import { PREVIOUS, RELEASES, releaseDirectory } from "../peers/releases.ts";
 import { refusal, resultFileOf, writeResult } from "../result-file.ts";
 import { SensoctoServer } from "../sensocto-server.ts";
 import { significant } from "../statistics.ts";
-import { growthOf, INTERVAL_MS, type Reading, readLines, type Steadiness, steadiness } from "./steadiness.ts";
+import {
+	growthOf,
+	INTERVAL_MS,
+	type Reading,
+	readLines,
+	SETTLING_MS,
+	type Steadiness,
+	steadiness,
+} from "./steadiness.ts";
 
-const USAGE = `npm run soak -- city [--minutes N]
+const USAGE = `npm run soak -- city [--minutes N] [--no-previous]
 
-Runs the city-1000x50 workload for N minutes (default 30) and samples the server's memory and event loop stalls every
-10 s. Then runs it on the previous release. Fails if memory grows after the first 5 minutes, if the event loop stalls for
-longer than in that release, or if a delivery is missing. Measuring growth takes about 15 minutes; shorter runs only check
-the deliveries, and do not write bench/results/city-soak.json.
+Runs the city-1000x50 workload for N minutes (default 120) and samples the server's memory and event loop stalls every
+10 s. Then runs it on the previous release, except with --no-previous. Fails if memory grows in the second half, if the
+event loop stalls for longer than in that release, or if a delivery is missing. Measuring growth takes over 20 minutes; shorter
+runs only check the deliveries, and do not write bench/results/city-soak.json.
 `;
 
 /** Time for the load to reach a steady state, in ms. */
@@ -35,6 +43,8 @@ interface Soaked extends Steadiness {
 	/** Growth of the JavaScript heap and of buffers, in MiB per hour. A leak of objects shows in these. */
 	heapGrowth: number;
 	bufferGrowth: number;
+	/** Resident memory at the end of the first half, in MiB. */
+	halfwayRss: number;
 	undelivered: number;
 	deliveriesPerSecond: number;
 	readings: number;
@@ -72,10 +82,15 @@ async function soak(checkout: string, minutes: number): Promise<Soaked> {
 			},
 		);
 		const readings = readingsIn(file, span.from, span.to);
+		const halfway = (span.from + span.to) / 2;
+		// `growthOf` skips the settling time.
+		const late = readings.filter(({ at }) => at >= halfway - SETTLING_MS);
 		return {
 			...steadiness(readings),
-			heapGrowth: growthOf(readings, ({ heapUsed }) => heapUsed),
-			bufferGrowth: growthOf(readings, ({ external }) => external),
+			halfwayRss: steadiness(readings.filter(({ at }) => at < halfway)).rss,
+			growth: growthOf(late, ({ rss }) => rss),
+			heapGrowth: growthOf(late, ({ heapUsed }) => heapUsed),
+			bufferGrowth: growthOf(late, ({ external }) => external),
 			undelivered: report.allSent * CROWD.viewers - report.allReceived,
 			deliveriesPerSecond: report.received / report.seconds,
 			readings: readings.length,
@@ -92,6 +107,7 @@ function metricsOf(soaked: Soaked): Result["metrics"] {
 		growth: { value: significant(soaked.growth, 3), unit: "MiB/h" },
 		"heap growth": { value: significant(soaked.heapGrowth, 3), unit: "MiB/h" },
 		"buffer growth": { value: significant(soaked.bufferGrowth, 3), unit: "MiB/h" },
+		"resident memory halfway": { value: significant(soaked.halfwayRss, 3), unit: "MiB" },
 		"resident memory": { value: significant(soaked.rss, 3), unit: "MiB" },
 		heap: { value: significant(soaked.heap, 3), unit: "MiB" },
 		"CPU wait around the longest stall": {
@@ -110,7 +126,12 @@ function metricsOf(soaked: Soaked): Result["metrics"] {
 
 async function main(): Promise<number> {
 	const { values } = parseArgs({
-		options: { minutes: { type: "string", default: "30" }, help: { type: "boolean", default: false } },
+		allowNegative: true,
+		options: {
+			minutes: { type: "string", default: "120" },
+			previous: { type: "boolean", default: true },
+			help: { type: "boolean", default: false },
+		},
 	});
 	const minutes = Number(values.minutes);
 	if (values.help || !(minutes > 0)) {
@@ -128,9 +149,12 @@ async function main(): Promise<number> {
 		return soaked.undelivered === 0 ? 0 : 1;
 	}
 	const commit = RELEASES[PREVIOUS]!;
-	const previous = hasCommit(commit) ? metricsOf(await soak(await releaseDirectory(commit), minutes)) : {};
+	const previous =
+		values.previous && hasCommit(commit)
+			? metricsOf(await soak(await releaseDirectory(commit), minutes))
+			: {};
 	const metrics = withPrevious(metricsOf(soaked), PREVIOUS, previous);
-	const description = `Runs the load of city-1000x50 for ${minutes} minutes. Measures the growth of the server's resident memory (median slope over all pairs of readings after the first 5 minutes) and the longest event loop stall`;
+	const description = `Runs the load of city-1000x50 for ${minutes} minutes. Measures the growth of the server's resident memory (median slope over all pairs of readings in the second half) and the longest event loop stall`;
 	const result = resultFileOf({ name: "city-soak", description }, { metrics }, machine, startedAt);
 	if (refused === undefined) writeResult(root, result);
 	writePage(root);
