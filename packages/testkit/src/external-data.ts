@@ -9,7 +9,7 @@ export function findExternalData(name: string): string | undefined {
 	const found = path.join(DIRECTORY, name);
 	if (existsSync(found)) return found;
 	process.stderr.write(
-		`Skipping the tests that need ${found}. See "External test data" in docs/development.md.\n`,
+		`Skipping the tests that need ${found}. See "External test data" in apps/server/test/README.md.\n`,
 	);
 	return undefined;
 }

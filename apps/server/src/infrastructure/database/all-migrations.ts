@@ -120,7 +120,7 @@ export type Migrations = Readonly<
 	Record<
 		string,
 		Migration & {
-			/** Whether versions that do not know this migration can run on its result. See docs/development.md. */
+			/** Whether versions that do not know this migration can run on its result. See apps/server/README.md. */
 			readonly isCompatible?: boolean;
 		}
 	>
