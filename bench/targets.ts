@@ -154,6 +154,9 @@ export const TARGETS: Readonly<Record<string, Targets>> = {
 		...Object.fromEntries(
 			OVERLOADS.map((load) => [`${load}: focused age, ratio to Sensocto 1.5`, atMost(0.5)]),
 		),
+		...Object.fromEntries(OVERLOADS.map((load) => [`${load}: focused age, ratio to all off`, atMost(1)])),
+		"* at 120 %: focused age added by the modules": atMost(25),
+		"* at 120 %, all on: paused devices": atMost(0),
 	},
 	pacer: { sound: atMost(50), animation: atMost(50) },
 	people: { screen: NO_SLOWER, "all rows / list": atMost(8) },
