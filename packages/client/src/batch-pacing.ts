@@ -5,11 +5,15 @@ import {
 	readBackpressureConfig,
 } from "@sensocto/protocol";
 import type { ClientClock } from "./client-clock.ts";
+import { CLIENT_LIMITS } from "./client-limits.ts";
 import { type SensorIdentity, samplingRate } from "./sensor-identity.ts";
 import type { ScheduledCallback, SharedWindows } from "./shared-windows.ts";
 
 /** Maximum delay of an attribute's first sample, in ms. Users who plug in a device want to see that it works. */
 const FIRST_SAMPLE_MS = 250;
+
+/** A window ends at this many samples of all attributes. The rest of the buffer is for those that await a reply. */
+const MAX_WINDOW_SAMPLES: number = CLIENT_LIMITS.offlineMeasurements / 4;
 
 /** The parts of the socket that pacing uses. */
 export interface PacedConnection {
@@ -21,7 +25,7 @@ export interface PacedConnection {
  * Decides when a sensor's samples are due to be sent, based on the server's `backpressure_config`.
  *
  * 1. Samples are due when the batch window ends, when one attribute reaches the current batch size, or when a sample
- *    reaches its maximum age, whichever comes first. Events are due immediately.
+ *    reaches its maximum age, whichever comes first. Events are due immediately, and so are `MAX_WINDOW_SAMPLES`.
  * 2. An attribute's first sample is due within `FIRST_SAMPLE_MS`, regardless of the window.
  * 3. A config is valid for its `ttl_ms`. If no new one arrives, the device falls back to the config for an unwatched
  *    sensor.
@@ -37,6 +41,7 @@ export class BatchPacing {
 	#config: BackpressureConfig = INITIAL_BACKPRESSURE;
 	#planned: ScheduledCallback | undefined;
 	#expiry: unknown;
+	#total = 0;
 
 	/**
 	 * @param due called when samples should be sent; must call {@link restart}.
@@ -86,9 +91,10 @@ export class BatchPacing {
 	recorded(attributeId: string, isEvent: boolean): void {
 		const count = (this.#counts.get(attributeId) ?? 0) + 1;
 		this.#counts.set(attributeId, count);
+		this.#total += 1;
 		const isFirst = !this.#seenAttributes.has(attributeId);
 		if (isFirst) this.#seenAttributes.add(attributeId);
-		if (count >= this.#batchSize(attributeId) || isEvent) this.#due();
+		if (count >= this.#batchSize(attributeId) || this.#total >= MAX_WINDOW_SAMPLES || isEvent) this.#due();
 		else if (isFirst) this.schedule(FIRST_SAMPLE_MS);
 		else this.schedule(this.#config.attributes?.[attributeId]?.max_age_ms);
 	}
@@ -98,6 +104,7 @@ export class BatchPacing {
 		this.#planned?.cancel();
 		this.#planned = undefined;
 		this.#counts.clear();
+		this.#total = 0;
 	}
 
 	/** Schedules the pending samples for the end of the window, or within `maxWaitMs` if that is sooner. */
@@ -118,7 +125,7 @@ export class BatchPacing {
 	/**
 	 * Returns the number of samples of an attribute that fill a batch. This is the larger of the recommended size and
 	 * the number of samples that the declared rate yields in the attention level's base window, scaled by the load
-	 * multiplier. A window therefore ends early only if the attribute exceeds its declared rate.
+	 * multiplier. This size therefore ends a window early only if the attribute exceeds its declared rate.
 	 */
 	#batchSize(attributeId: string): number {
 		const { attention_level, load_multiplier, recommended_batch_size } = this.#config;

@@ -56,6 +56,29 @@ async function opened() {
 }
 
 describe("SensorStream", () => {
+	it.each([
+		[16, 250],
+		[64, 1_000],
+		[1, 8_000],
+	])("loses nothing of %i unwatched channels at %i Hz", async (channels, rate) => {
+		const {
+			clock,
+			socket,
+			stream: { identity },
+		} = setUp();
+		const ids = Array.from({ length: channels }, (_, k) => `ch${k}`);
+		const attributes = Object.fromEntries(
+			ids.map((id) => [id, { attribute_type: "eeg", sampling_rate: rate }]),
+		);
+		const stream = new SensorStream(socket, { ...identity, sensorId: "eeg", attributes });
+		socket.connect();
+		await stream.open();
+		for (let k = 0; k < 32_000 / channels; k++)
+			for (const id of ids) stream.record(id, k, clock.now() + (1_000 * k) / rate);
+		stream.flush();
+		expect(stream).toMatchObject({ sentSamples: 32_000, droppedSamples: 0 });
+	});
+
 	it("reports a rejected sensor", async () => {
 		const { network, socket, stream } = setUp();
 		network.respond = (to, frame) => to.reply(frame, "error", { reason: "too_many_attributes" });
