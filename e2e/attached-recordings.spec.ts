@@ -1,3 +1,4 @@
+import { gunzipSync } from "node:zlib";
 import { graveFindings } from "./fixtures/axe-violations.ts";
 import { signIn } from "./fixtures/sign-in.ts";
 import { expect, test } from "./fixtures/test.ts";
@@ -57,4 +58,33 @@ test("a person attaches their part of a session, which can be downloaded, import
 	await page.getByTestId("attach").click();
 	await page.getByRole("button", { name: "Attach", exact: true }).click();
 	await expect(row).toHaveCount(1);
+});
+
+test("a person attaches an imported file with all of its samples", async ({ page, platform }) => {
+	await signIn(page, "attaching-import@example.org", "/rooms");
+	const post = async (path: string, options: object) => {
+		const response = await page.request.post(path, { ...options, headers: { origin: platform.url } });
+		expect(response.ok(), await response.text()).toBe(true);
+		return response.json();
+	};
+	const rows = [1, 2, 3].map((second) => `2024-03-01T10:00:0${second}Z,7${second}.5`);
+	const file = {
+		name: "walk.csv",
+		mimeType: "text/csv",
+		buffer: Buffer.from(["time,heartrate", ...rows, ""].join("\n")),
+	};
+	await post("/api/imports", { multipart: { sensor: "attached-walk", file } });
+	const { room } = await post("/api/rooms", { data: { name: "Lab" } });
+	const at = `/api/rooms/${room.id}`;
+	await post(`${at}/sensors/attached-walk`, { data: { history: "all" } });
+
+	await page.goto(`/rooms/${room.id}`);
+	await page.getByTestId("sessions").click();
+	await page.getByTestId("attach").click();
+	await page.getByRole("button", { name: "Attach", exact: true }).click();
+	await expect(page.getByTestId("attached")).toHaveCount(1);
+
+	const { recordings } = await (await page.request.get(`${at}/recordings`)).json();
+	const response = await page.request.get(`${at}/recordings/${recordings[0].id}/file`);
+	expect(String(gunzipSync(await response.body())).match(/\b7\d\.5\b/g)).toEqual(["71.5", "72.5", "73.5"]);
 });

@@ -4,7 +4,9 @@ import type { GuidedSession, Recording } from "@sensocto/protocol/schemas";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { recordingApi } from "../../api/recording-api.ts";
 import { person } from "../../stores/account/me.svelte.ts";
+import { directory } from "../../stores/directory.svelte.ts";
 import Problem from "../../ui/problem.svelte";
+import { type Attachable, attachableImport } from "../rooms/attached/attachable.ts";
 import AttachedRecordings from "../rooms/attached/attached-recordings.svelte";
 import type { RoomSession } from "../rooms/room-session.svelte.ts";
 import PlanForm from "./plan-form.svelte";
@@ -21,6 +23,7 @@ const MAX_RECORDINGS = 5;
 const attempt = new Attempt();
 let sessions = $state.raw<readonly GuidedSession[]>();
 let own = $state.raw<readonly Recording[]>([]);
+let imports = $state.raw<readonly Attachable[]>([]);
 
 const hasAccount = $derived(person.me?.is_guest === false);
 const isHost = $derived(live.mayChange && live.mayWrite);
@@ -33,6 +36,15 @@ const mayAttach = $derived(live.mayWrite && room.history_audience !== "hosts" &&
 
 async function read(): Promise<void> {
 	[sessions, own] = await Promise.all([sessionApi.inRoom(room.id), hasAccount ? recordingApi.list() : []]);
+	if (!hasAccount || !mayAttach) return;
+	const recorded = new Set(ofRoom.flatMap(({ sensors }) => sensors));
+	const imported = [...live.sensorIds]
+		.flatMap((id) => (recorded.has(id) ? [] : (directory.get(id) ?? [])))
+		.filter(
+			({ connector_id, owner_id }) =>
+				connector_id === "import" && (owner_id ? owner_id === person.me?.id : person.isOperator),
+		);
+	imports = (await Promise.all(imported.map(attachableImport))).flat();
 }
 $effect(() => {
 	runningId;
@@ -72,7 +84,7 @@ const remove = (each: GuidedSession) => attempt.run(() => sessionApi.remove(each
 			{/each}
 		</ul>
 	{/if}
-	<AttachedRecordings roomId={room.id} attachable={mayAttach ? [...sessions, ...ofRoom] : []} />
+	<AttachedRecordings roomId={room.id} attachable={mayAttach ? [...sessions, ...ofRoom, ...imports] : []} />
 {/if}
 <Problem message={attempt.problem} />
 <div class="modal-action flex-wrap">

@@ -58,6 +58,7 @@ const copy = (text: string, button: HTMLElement) =>
 		Rooms, “Join a room on another server”. Annotations, playlists, scenes and who is online are shared.
 		Sensors are not.
 	</p>
+	<p>Anyone with a link can download the attached recordings, even without an account.</p>
 	<p>
 		A link stops working when you sign out of this browser or do not use it for 14 days. The other server then
 		needs a new link.

@@ -3,12 +3,13 @@ import { untrack } from "svelte";
 import { Attempt } from "../../../api/attempt.svelte.ts";
 import { dateTimeText } from "../../../text/date-text.ts";
 import Problem from "../../../ui/problem.svelte";
+import type { Attachable } from "./attachable.ts";
 import { attachedApi } from "./attached-api.ts";
 
 interface Props {
 	roomId: string;
 	/** The sessions and recordings to choose from, at least one. */
-	recordings: readonly { id: string; name: string; from: string }[];
+	recordings: readonly Attachable[];
 	attached: () => void;
 	close: () => void;
 }
@@ -23,7 +24,8 @@ async function attach(event: SubmitEvent): Promise<void> {
 	event.preventDefault();
 	isBusy = true;
 	await attempt.run(async () => {
-		await attachedApi.attach(roomId, chosen);
+		const created = await recordings.find(({ id }) => id === chosen)?.record?.();
+		await attachedApi.attach(roomId, created ?? chosen);
 		close();
 		attached();
 	});
@@ -50,6 +52,7 @@ async function attach(event: SubmitEvent): Promise<void> {
 		Everyone who can see the room can download, import and replay it, also on other servers that share the
 		room.
 	</p>
+	<p>The file contains no notes or annotations.</p>
 	<p>You can remove the file from the room at any time. Withdrawing or deleting your data removes it too.</p>
 	<b>Copies on other servers, downloads and imports cannot be taken back.</b>
 	<Problem message={attempt.problem} />

@@ -3,13 +3,14 @@ import type { AttachedRecording } from "@sensocto/protocol/schemas";
 import { Attempt } from "../../../api/attempt.svelte.ts";
 import Problem from "../../../ui/problem.svelte";
 import AttachButton from "./attach-button.svelte";
+import type { Attachable } from "./attachable.ts";
 import { attachedApi } from "./attached-api.ts";
 import AttachedRow from "./attached-row.svelte";
 
 interface Props {
 	roomId: string;
 	/** The sessions and recordings that the user may attach. */
-	attachable: readonly { id: string; name: string; from: string; to: string | null }[];
+	attachable: readonly Attachable[];
 }
 
 const { roomId, attachable }: Props = $props();
