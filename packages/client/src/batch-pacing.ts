@@ -5,15 +5,14 @@ import {
 	readBackpressureConfig,
 } from "@sensocto/protocol";
 import type { ClientClock } from "./client-clock.ts";
-import { CLIENT_LIMITS } from "./client-limits.ts";
 import { type SensorIdentity, samplingRate } from "./sensor-identity.ts";
 import type { ScheduledCallback, SharedWindows } from "./shared-windows.ts";
 
 /** Maximum delay of an attribute's first sample, in ms. Users who plug in a device want to see that it works. */
 const FIRST_SAMPLE_MS = 250;
 
-/** A window ends at this many samples of all attributes. The rest of the buffer is for those that await a reply. */
-const MAX_WINDOW_SAMPLES: number = CLIENT_LIMITS.offlineMeasurements / 4;
+/** A window ends when its samples fill this fraction of the buffer. The rest is for those that await a reply. */
+const WINDOW_SHARE = 1 / 4;
 
 /** The parts of the socket that pacing uses. */
 export interface PacedConnection {
@@ -25,7 +24,7 @@ export interface PacedConnection {
  * Decides when a sensor's samples are due to be sent, based on the server's `backpressure_config`.
  *
  * 1. Samples are due when the batch window ends, when one attribute reaches the current batch size, or when a sample
- *    reaches its maximum age, whichever comes first. Events are due immediately, and so are `MAX_WINDOW_SAMPLES`.
+ *    reaches its maximum age, whichever comes first. Events are due immediately, and so is a quarter of the buffer.
  * 2. An attribute's first sample is due within `FIRST_SAMPLE_MS`, regardless of the window.
  * 3. A config is valid for its `ttl_ms`. If no new one arrives, the device falls back to the config for an unwatched
  *    sensor.
@@ -34,6 +33,7 @@ export class BatchPacing {
 	readonly #clock: ClientClock;
 	readonly #windows: SharedWindows;
 	readonly #identity: SensorIdentity;
+	readonly #maxWindowSamples: number;
 	readonly #due: () => void;
 	readonly #counts = new Map<string, number>();
 	readonly #seenAttributes = new Set<string>();
@@ -44,18 +44,21 @@ export class BatchPacing {
 	#total = 0;
 
 	/**
+	 * @param bufferSamples the number of samples that the stream can buffer.
 	 * @param due called when samples should be sent; must call {@link restart}.
 	 * @param expired called when the server's latest config expires.
 	 */
 	constructor(
 		{ clock, windows }: PacedConnection,
 		identity: SensorIdentity,
+		bufferSamples: number,
 		due: () => void,
 		expired: (config: BackpressureConfig) => void = () => {},
 	) {
 		this.#clock = clock;
 		this.#windows = windows;
 		this.#identity = identity;
+		this.#maxWindowSamples = WINDOW_SHARE * bufferSamples;
 		this.#due = due;
 		this.#expired = expired;
 	}
@@ -94,7 +97,8 @@ export class BatchPacing {
 		this.#total += 1;
 		const isFirst = !this.#seenAttributes.has(attributeId);
 		if (isFirst) this.#seenAttributes.add(attributeId);
-		if (count >= this.#batchSize(attributeId) || this.#total >= MAX_WINDOW_SAMPLES || isEvent) this.#due();
+		if (count >= this.#batchSize(attributeId) || this.#total >= this.#maxWindowSamples || isEvent)
+			this.#due();
 		else if (isFirst) this.schedule(FIRST_SAMPLE_MS);
 		else this.schedule(this.#config.attributes?.[attributeId]?.max_age_ms);
 	}

@@ -66,6 +66,7 @@ export class SensorStream {
 		this.#pacing = new BatchPacing(
 			socket,
 			identity,
+			CLIENT_LIMITS.offlineMeasurements,
 			() => this.flush(),
 			(config) => this.#changed(config),
 		);

@@ -32,6 +32,20 @@ it("sends its send time with each batch, and does not count live-only samples as
 	expect([world.stream.storedSamples, world.stream.liveOnlySamples]).toEqual([0, 1]);
 });
 
+it.each([40, 200, 10_000])(
+	"sends a window before it overflows a buffer of %i samples",
+	async (bufferSamples) => {
+		const world = await DurableWorld.open({ bufferSamples });
+		world.server.storesAtOnce = true;
+		for (let step = 0; step < 200; step++) {
+			world.record("ecg", 5);
+			await world.clock.advance(20);
+		}
+		await world.stream.drained();
+		expect([world.stream.storedSamples, world.stream.lostSamples]).toEqual([1_000, 0]);
+	},
+);
+
 describe("DurableStream: rejections", () => {
 	it("reports a rejected sensor and a server without session support", async () => {
 		const refused = new DurableWorld();

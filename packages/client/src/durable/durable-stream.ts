@@ -62,7 +62,8 @@ export class DurableStream {
 		this.#configs = new Listeners(report);
 		this.#lost = new Listeners(report);
 		this.#problems = new Listeners(report);
-		this.#pacing = new BatchPacing(socket, identity, () => this.flush());
+		const bufferSamples = options.bufferSamples ?? CLIENT_LIMITS.offlineMeasurements;
+		this.#pacing = new BatchPacing(socket, identity, bufferSamples, () => this.flush());
 		const params = () => ({ ...sensorJoinParams(identity), session: this.#queue.session });
 		this.#channel = socket.channel(`sensocto:sensor:${identity.sensorId}`, params);
 		this.#drops = new DropReporter(this.#channel, socket.clock);
@@ -70,7 +71,7 @@ export class DurableStream {
 			socket,
 			channel: this.#channel,
 			identity,
-			bufferSamples: options.bufferSamples ?? CLIENT_LIMITS.offlineMeasurements,
+			bufferSamples,
 			storage: options.storage,
 			sendTime: sendTimeOf(socket.clock, options),
 			isPaused: () => this.config.paused,
