@@ -6,6 +6,7 @@ import { CLI_PROGRAM, launchProcess } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { relativePath } from "../../src/storage/blobs/blob-files.ts";
 import { LoopbackNetwork, networkProblem } from "../../src/storage/iroh/testing/loopback-network.ts";
+import { attachOwnRecording } from "../harness/own-recording.ts";
 import { RoomCopy } from "../harness/shared-room.ts";
 
 const WITHIN = { timeout: 30_000, interval: 100 };
@@ -129,6 +130,14 @@ describe.skipIf(problem !== undefined)(
 			await home.api("DELETE", `${pathOf(home)}/${recording.id}`);
 			await expect.poll(() => listed(other), WITHIN).toEqual([]);
 			await expect.poll(() => [home, other].some((copy) => hasFile(copy, recording)), WITHIN).toBe(false);
+		});
+
+		it("appear in My data after a download with a room link", async () => {
+			const { owner, recording } = await attachOwnRecording(home, "own");
+			expect((await fetchAsPeer(await home.link("read"), recording.hash)).code).toBe(0);
+			await expect
+				.poll(async () => (await owner.ok("GET", "/api/me/data")).reads, WITHIN)
+				.toContainEqual(expect.objectContaining({ reader: "token of a room link", ticket: "room" }));
 		});
 	},
 );

@@ -3,6 +3,7 @@ import { findProgram } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { LoopbackNetwork, networkProblem } from "../../src/storage/iroh/testing/loopback-network.ts";
 import { Caller } from "../harness/access-fixture.ts";
+import { attachOwnRecording } from "../harness/own-recording.ts";
 import { receiveWithSendme } from "../harness/sendme.ts";
 import { RoomCopy } from "../harness/shared-room.ts";
 
@@ -71,6 +72,14 @@ describe.skipIf(networkProblem() !== undefined || !findProgram("sendme"))(
 			expect(await receive(given)).toEqual(Buffer.from(await (await fetch(given.url)).arrayBuffer()));
 			await home.api("DELETE", `/api/sensors/belt/rooms/${home.id}`);
 			await expect(receive(given)).rejects.toThrow("sendme failed");
+		});
+
+		it("appears in My data, also with the owner's own ticket", async () => {
+			const { owner, recording } = await attachOwnRecording(home, "own");
+			await receive(await owner.ok("GET", routeOf(recording.hash)));
+			await expect
+				.poll(async () => (await owner.ok("GET", "/api/me/data")).reads)
+				.toContainEqual(expect.objectContaining({ reader: "Ann", sensor_id: "own", ticket: "file" }));
 		});
 	},
 );

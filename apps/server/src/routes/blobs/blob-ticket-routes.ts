@@ -84,7 +84,8 @@ export function blobTicketRoutes(app: TypedApp, context: BlobTicketRoutesContext
 				},
 				open: async () => {
 					// This writes the audit entry.
-					if (recordingId !== undefined) await attached.open(identity, rooms.get(roomId), recordingId);
+					if (recordingId !== undefined)
+						await attached.open(identity, rooms.get(roomId), recordingId, "ticket");
 					return obtain(blob);
 				},
 				whileValid: (end) => whileValid(identity, end),

@@ -44,7 +44,7 @@ export function attachedRecordingRoutes(
 		{ attached: id, id: roomId }: z.infer<typeof params>,
 		isCheck = false,
 	): Promise<{ content: Readable; fileName: string; size: number }> => {
-		const { hash, name, size } = await attached.open(who, store.get(roomId), id, isCheck);
+		const { hash, name, size } = await attached.open(who, store.get(roomId), id, isCheck ? "check" : "read");
 		const file = await open(stored.pathOf(hash)).catch((cause: unknown) => {
 			// The recording has just been removed.
 			throw new SensoctoError("recording_not_attached", { id }, { cause });

@@ -45,6 +45,17 @@ export interface SensorRead {
 	readonly sensor_id: string;
 	/** Set if an admin had access to samples that the owner does not share. */
 	readonly as_admin?: true;
+	/** Set if a ticket holder downloaded the samples. For a file ticket, `reader` is its issuer. */
+	readonly ticket?: TicketKind;
+}
+
+/** A room's ticket, or the ticket for one file. */
+export type TicketKind = "room" | "file";
+
+/** The details that distinguish two accesses by the same actor. */
+interface AccessMarks {
+	readonly as_admin: boolean;
+	readonly ticket: TicketKind | null;
 }
 
 /** A change that another person has made to a sensor, its samples or its sharing. */
@@ -158,18 +169,19 @@ export class AuditLog {
 	/** Returns the reads, exports and replays of these sensors by others while `ownerId` owned them, newest first. */
 	async readsOf(sensorIds: readonly string[], ownerId: string, limit: number): Promise<SensorRead[]> {
 		const entries = await this.#byOthers(sensorIds, ownerId, limit, sql`action = any(${READ_ACTIONS})`);
-		return entries.map(({ action, actor, as_admin, ...entry }) => ({
+		return entries.map(({ action, actor, as_admin, ticket, ...entry }) => ({
 			...entry,
 			action: action as SensorRead["action"],
 			reader: actor,
 			...(as_admin && { as_admin }),
+			...(ticket && { ticket }),
 		}));
 	}
 
 	/** Returns all other actions of others on these sensors, so that a new route needs no entry in a list. */
 	async changesOf(sensorIds: readonly string[], ownerId: string, limit: number): Promise<SensorChange[]> {
 		const entries = await this.#byOthers(sensorIds, ownerId, limit, sql`action <> all(${READ_ACTIONS})`);
-		return entries.map(({ as_admin: _, ...entry }) => entry);
+		return entries.map(({ as_admin: _, ticket: _ticket, ...entry }) => entry);
 	}
 
 	/** Repeated actions are omitted first, so that a frequent actor cannot push a rare one out of the list. */
@@ -178,18 +190,22 @@ export class AuditLog {
 		ownerId: string,
 		limit: number,
 		isWanted: RawBuilder<unknown>,
-	): Promise<(SensorChange & { as_admin: boolean })[]> {
+	): Promise<(SensorChange & AccessMarks)[]> {
 		// An account includes the guests that were moved to it.
 		const guestIds = sql`select guest_ids from users where id = any(${onlyUuids([ownerId])}::uuid[])`;
 		const ownerIds = sql`${ownerId}::text || (${guestIds})`;
-		const { rows } = await sql<SensorChange & { as_admin: boolean }>`
+		// The body of a logged change can have a field with the same name.
+		const ticket = sql`case when action = 'export' then changes ->> 'ticket' end`;
+		// Anyone may hold a ticket that the owner has issued.
+		const isByOther = sql`coalesce(actor_id::text, actor_guest_id, '') <> all(${ownerIds}) or ${ticket} is not null`;
+		const { rows } = await sql<SensorChange & AccessMarks>`
 			select * from (
-				select at, actor, action, entity_id as sensor_id, changes ? 'as_admin' as as_admin
+				select at, actor, action, entity_id as sensor_id, changes ? 'as_admin' as as_admin, ${ticket} as ticket
 				from audit_log
 				where entity = 'sensors' and entity_id = any(${sensorIds}) and ${isWanted}
-					and sensor_owner = any(${ownerIds}) and coalesce(actor_id::text, actor_guest_id, '') <> all(${ownerIds})
+					and sensor_owner = any(${ownerIds}) and (${isByOther})
 				order by row_number() over (
-					partition by coalesce(actor_id::text, actor_guest_id, actor), action, entity_id, changes ? 'as_admin'
+					partition by coalesce(actor_id::text, actor_guest_id, actor), action, entity_id, changes ? 'as_admin', ${ticket}
 					order by at desc
 				), at desc
 				limit ${limit}

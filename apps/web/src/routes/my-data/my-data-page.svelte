@@ -25,8 +25,10 @@ const change = (work: () => Promise<unknown>) => attempt.run(() => work().then(r
 
 const names = $derived(new Map(data?.sensors.map(({ sensor_id, sensor_name }) => [sensor_id, sensor_name])));
 
-function readText({ action, reader: name, sensor_id }: MyData["reads"][number]): string {
+function readText({ action, reader: name, sensor_id, ticket }: MyData["reads"][number]): string {
 	const sensor = names.get(sensor_id) ?? sensor_id;
+	if (ticket === "room") return `Downloaded with a room link: ${sensor}`;
+	if (ticket === "file") return `Downloaded with a ticket from ${name}: ${sensor}`;
 	if (action === "export") return `Exported by ${name}: ${sensor}`;
 	return action === "replay" ? `Replayed by ${name}: ${sensor}` : `Viewed by ${name}: ${sensor}`;
 }

@@ -26,6 +26,12 @@ export const myDataSchema = z.object({
 					.literal(true)
 					.optional()
 					.describe("Set if a server admin also had access to the times in which sharing was stopped."),
+				ticket: z
+					.enum(["room", "file"])
+					.optional()
+					.describe(
+						"Set if the holder of a room's ticket or of a file ticket downloaded an attached recording. For a file ticket, `reader` is its issuer.",
+					),
 			}),
 		)
 		.describe(

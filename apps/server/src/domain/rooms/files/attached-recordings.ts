@@ -8,7 +8,7 @@ import { KeyedQueue } from "../../../infrastructure/keyed-queue.ts";
 import type { Retries } from "../../../infrastructure/retries.ts";
 import { mayReadAttached, mayRemoveAttached, roomMayHave } from "../../../policy/attached-recordings.ts";
 import type { Identity } from "../../../policy/identity.ts";
-import type { AuditLog } from "../../../storage/audit/audit-log.ts";
+import type { AuditLog, TicketKind } from "../../../storage/audit/audit-log.ts";
 import type { Blob, BlobFiles } from "../../../storage/blobs/blob-files.ts";
 import type { BlobStore } from "../../../storage/blobs/blob-store.ts";
 import type { ListedRecordings, OwnRecordings } from "../../../storage/documents/recording-changes.ts";
@@ -25,8 +25,8 @@ import type { RoomFiles } from "./room-files.ts";
 /** Maximum number of attached recordings in a room. */
 export const MAX_ATTACHED = 500;
 
-/** The reader in the audit log for a ticket holder, which has no identity on this server. */
-const PEER: Identity = { kind: "token", name: "of another server" };
+/** The reader in the audit log for a server, browser or command-line peer, which has no identity on this server. */
+const PEER: Identity = { kind: "token", name: "of a room link" };
 
 /** Dependencies of {@link AttachedRecordings}. */
 export interface AttachedRecordingsContext {
@@ -128,19 +128,20 @@ export class AttachedRecordings implements Worker {
 	/**
 	 * Returns a recording's file, which is then on this server, and logs the read.
 	 *
-	 * @param isCheck Whether the caller gets only the file's headers, which is no read.
+	 * @param use `check` if the caller gets only the file's headers, which is no read. `ticket` if the file goes to the
+	 * holder of the caller's file ticket.
 	 * @throws SensoctoError `recording_not_attached`, `recording_unreachable`
 	 */
 	async open(
 		who: Identity,
 		room: Room,
 		id: string,
-		isCheck = false,
+		use: "read" | "check" | "ticket" = "read",
 	): Promise<Blob & { readonly name: string }> {
 		const { row, source, view } = await this.#find(who, room, id);
 		const file = await this.#context.files.ensureLocal(room.id, source);
 		if (file?.hash !== view.hash) throw new SensoctoError("recording_unreachable");
-		if (!isCheck) this.#logRead(who, row);
+		if (use !== "check") this.#logRead(who, row, use === "ticket" ? "file" : undefined);
 		return { hash: file.hash, size: file.size, name: view.name };
 	}
 
@@ -184,17 +185,17 @@ export class AttachedRecordings implements Worker {
 
 	/** Logs that a ticket holder has fetched a recording. */
 	async sent(roomId: string, address: string): Promise<void> {
-		this.#logRead(PEER, await this.#rowOf(roomId, address));
+		this.#logRead(PEER, await this.#rowOf(roomId, address), "room");
 	}
 
 	async #rowOf(roomId: string, address: string): Promise<AttachedRow | undefined> {
 		return (await this.#context.rows.read(roomId)).find(({ source }) => source === address);
 	}
 
-	#logRead(who: Identity, row: AttachedRow | undefined): void {
+	#logRead(who: Identity, row: AttachedRow | undefined, ticket?: TicketKind): void {
 		const { audit, ownership } = this.#context;
 		for (const { sensor_id } of row?.sensors ?? [])
-			audit.recordCopy(who, ownership.resource(sensor_id), "export", { format: "ndjson" });
+			audit.recordCopy(who, ownership.resource(sensor_id), "export", { format: "ndjson", ticket });
 	}
 
 	async #find(who: Identity, room: Room, id: string): Promise<Found> {
