@@ -51,6 +51,22 @@ describe("types from names", () => {
 			"t.csv: these signals have no type, which an analysis needs: constructor.",
 		]);
 	});
+
+	it.each([
+		["acceleration", false],
+		["Accel X", false],
+		["acc_z (g)", false],
+		["ax", false],
+		["gyro_y", false],
+		["vertical (m/s²)", false],
+		["yaw (deg/s)", false],
+		["accuracy of fit", true],
+		["max", true],
+		["A2 (mV)", true],
+	])("asks for a type only if one could fit: %s", async (title, asks) => {
+		const { notes } = await surveyFiles([table([title])], {}, NOW);
+		expect(notes.some(({ message }) => message.includes("have no type"))).toBe(asks);
+	});
 });
 
 it.each([

@@ -4,6 +4,7 @@ import {
 	isEcgLead,
 	OTHER_NUMBER,
 	phrase,
+	relateUnits,
 	unitSymbol,
 } from "@sensocto/protocol";
 import { baseName } from "../base-name.ts";
@@ -129,7 +130,7 @@ export class SignalSuggestions {
 		const rateHz = signal.rateHz ?? measuredRateHz(times);
 		const type = this.#guess({ ...signal, rateHz }, read.unit, values, siblings);
 		if (type === OTHER_NUMBER.type || (type === undefined && isUnlisted(signal))) {
-			if ((rateHz ?? 0) >= MIN_WAVEFORM_HZ) this.#untyped.add(signal.name);
+			if ((rateHz ?? 0) >= MIN_WAVEFORM_HZ && !isMotionChannel(signal)) this.#untyped.add(signal.name);
 		} else if (type !== undefined && type !== signal.name.toLowerCase())
 			this.#guessed.add(`${signal.name} (${type})`);
 		return type === undefined ? signal : { ...signal, type };
@@ -194,6 +195,16 @@ export class SignalSuggestions {
 
 const isUnlisted = ({ attributeId, name }: Signal): boolean =>
 	!attributeId && findAttributeType(name.replaceAll(" ", "_")) === undefined;
+
+/** Names of an inertial sensor's channels, such as `Accel X`, `userAcceleration`, `gyro_z` and `ax`. */
+const MOTION_NAME = /accel|gyro|magnetom|(?<![a-z])(?:(?:acc|gyr|mag)[xyz]?|[agm][-_ ]?[xyz])(?![a-z])/i;
+
+/** Units of the motion types. */
+const MOTION_UNITS: readonly string[] = ["m/s²", "rad/s", "µT"];
+
+/** Returns whether a signal is one channel of a motion sensor. Only a vector of three channels has a type. */
+const isMotionChannel = ({ name, unit }: Signal): boolean =>
+	MOTION_NAME.test(name) || MOTION_UNITS.some((each) => typeof relateUnits(unit ?? "", each) === "object");
 
 /** Breathing and skin conductance are also recorded as a force, a flow or a resistance. */
 const mayBeIndirect = (name: string, file: string): boolean =>
