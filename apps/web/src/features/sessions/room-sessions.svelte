@@ -4,7 +4,6 @@ import type { GuidedSession, Recording } from "@sensocto/protocol/schemas";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { recordingApi } from "../../api/recording-api.ts";
 import { person } from "../../stores/account/me.svelte.ts";
-import { directory } from "../../stores/directory.svelte.ts";
 import Problem from "../../ui/problem.svelte";
 import { type Attachable, attachableImport } from "../rooms/attached/attachable.ts";
 import AttachedRecordings from "../rooms/attached/attached-recordings.svelte";
@@ -36,15 +35,13 @@ const mayAttach = $derived(live.mayWrite && room.history_audience !== "hosts" &&
 
 async function read(): Promise<void> {
 	[sessions, own] = await Promise.all([sessionApi.inRoom(room.id), hasAccount ? recordingApi.list() : []]);
-	if (!hasAccount || !mayAttach) return;
-	const recorded = new Set(ofRoom.flatMap(({ sensors }) => sensors));
-	const imported = [...live.sensorIds]
-		.flatMap((id) => (recorded.has(id) ? [] : (directory.get(id) ?? [])))
-		.filter(
-			({ connector_id, owner_id }) =>
-				connector_id === "import" && (owner_id ? owner_id === person.me?.id : person.isOperator),
-		);
-	imports = (await Promise.all(imported.map(attachableImport))).flat();
+	// The lobby contains all sensors, and takes no recordings.
+	if (!hasAccount || !mayAttach || live.isLobby) return;
+	const imported = live.sensors.filter(
+		({ connector_id, owner_id }) =>
+			connector_id === "import" && (owner_id ? owner_id === person.me?.id : person.isOperator),
+	);
+	imports = (await Promise.all(imported.map((sensor) => attachableImport(sensor, ofRoom)))).flat();
 }
 $effect(() => {
 	runningId;
