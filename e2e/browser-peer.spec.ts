@@ -122,9 +122,18 @@ test("a damaged, an expired and a revoked link each name the cause, and leaving 
 	const identity = loadOrCreateIdentity(path.join(lab.home.rig.dataDir, "iroh/identity"), 0, console);
 	await page.goto(peerLink(lab.home.rig.url, signTicket({ ...readTicket(link)!, expires_at: 1 }, identity)));
 	await expect(page.getByRole("alert")).toContainText("has expired");
+	await lab.home.addFile("late.wav", Buffer.from("sound"));
+	const file = writer.getByTestId("file").filter({ hasText: "late" });
+	await expect(file).toBeVisible();
 	await lab.home.api("DELETE", `/api/rooms/${lab.home.id}/ticket`);
+	const peer = await lab.run([process.execPath, CLI_PROGRAM, "peer", link, "--fetch", "all"]);
 	await page.goto(link);
-	for (const each of [page, writer]) await expect(each.getByRole("alert")).toContainText("has been revoked");
+	for (const each of [page, writer])
+		await expect(each.getByTestId("connection")).toContainText(/has been revoked.* Ask for a new/);
+	await file.getByRole("button", { name: "Download" }).click();
+	await expect(file.getByRole("alert")).toContainText(/has been revoked.* Ask for a new/);
+	expect((await peer.exited).code).toBe(1);
+	expect(peer.output).toMatch(/This link has been revoked.* Ask the room's host for a new link/);
 	await expect(page.getByRole("region", { name: "Annotations" })).toHaveCount(0);
 	await expect(page.getByTestId("saved")).toHaveCount(0);
 

@@ -20,7 +20,7 @@ const USAGE =
 	"Usage: sensocto peer TICKET [--note TEXT] [--fetch all|URL|HASH]... [--output FOLDER] [--json]";
 
 const NO_RESPONSE =
-	"The room's server is not responding, or the ticket has expired or been revoked. Ask for a new ticket.";
+	"The room's server is not responding. If it is running, the link may have been revoked. Ask the room's host for a new link.";
 const NOT_LISTED =
 	"Other peers accept this one only after the home server has admitted it, and each process that runs at the same time needs its own admission.";
 const NO_WRITER =
@@ -30,7 +30,8 @@ const STATUS_TEXTS: Readonly<Record<PeerStatus, string>> = {
 	home: "The room's home server is connected.",
 	stalled: "The room's home server is reachable, but has not confirmed the synchronisation.",
 	refused:
-		"The room's home server does not accept the ticket. Unless the server is still starting, the ticket has expired or been revoked.",
+		"This link has been revoked, unless the room's server is still starting. Ask the room's host for a new link.",
+	expired: "This link has expired. Ask the room's host for a new link.",
 	peers: "The room's home server is not connected. Synchronising with the other peers.",
 	alone:
 		"The room's home server is not connected, and neither is a peer with write access. Waiting for them …",
@@ -116,7 +117,9 @@ function relayOf(link: string, { relay_url }: RoomTicket): PeerRelay {
 
 /** Returns the reason why a peer that no node has responded to cannot continue, or undefined if it can. */
 function startProblem(node: PeerNode, isWriting: boolean): string | undefined {
-	if (node.status !== "peers" && node.status !== "alone") return NO_RESPONSE;
+	const { status } = node;
+	if (status === "refused" || status === "expired") return STATUS_TEXTS[status];
+	if (status !== "peers" && status !== "alone") return NO_RESPONSE;
 	if (!node.isListed) return `${NO_RESPONSE}\n${NOT_LISTED}`;
 	return isWriting ? NO_WRITER : undefined;
 }

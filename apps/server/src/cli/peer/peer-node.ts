@@ -42,11 +42,12 @@ const log = {
  *
  * - `home`: the home server, and any other peers.
  * - `stalled`: the home server is reachable, but does not confirm the synchronisation.
- * - `refused`: the ticket has expired, or the home server does not accept it.
+ * - `refused`: the home server does not accept the ticket.
+ * - `expired`: the ticket has expired.
  * - `peers`: only other peers, of which at least one has write access.
  * - `alone`: no node that could send changes.
  */
-export type PeerStatus = "home" | "stalled" | "refused" | "peers" | "alone";
+export type PeerStatus = "home" | "stalled" | "refused" | "expired" | "peers" | "alone";
 
 /** The relay that a peer uses, and its token or pass. */
 export type PeerRelay = Pick<IrohOptions, "relays" | "relayToken">;
@@ -109,8 +110,7 @@ export class PeerNode {
 	get status(): PeerStatus {
 		const state = this.#peers?.status.state ?? "away";
 		if (state === "connected") return "home";
-		if (state === "stalled") return "stalled";
-		if (state !== "away") return "refused";
+		if (state !== "away") return state;
 		return (this.#peers?.writers.length ?? 0) > 0 ? "peers" : "alone";
 	}
 

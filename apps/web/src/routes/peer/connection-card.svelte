@@ -11,18 +11,8 @@ const { live, status }: { live: PeerSession; status: PeerStatus } = $props();
 	aria-label="Connection"
 	data-testid="connection"
 >
-	{#if status.home === "expired"}
-		<Problem message="This link has expired. Ask for a new one." />
-	{:else if status.home === "revoked"}
-		<Problem message="This link has been revoked. Ask for a new one." />
-	{:else if status.relay === "unreachable"}
-		<Problem
-			message={`The relay at ${live.relayUrl} is unreachable, or does not accept this link. Retrying …`}
-		/>
-	{:else if status.home === "refused"}
-		<Problem
-			message="The room's server refuses this link. Unless the server is still starting, the link has been revoked."
-		/>
+	{#if live.problem}
+		<Problem message={live.problem} />
 	{:else}
 		<p role="status">
 			{#if status.home === "connected"}

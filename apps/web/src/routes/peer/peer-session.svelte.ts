@@ -44,6 +44,18 @@ export class PeerSession implements PlaylistRoom {
 		);
 	}
 
+	/** The reason why this browser cannot reach the room, with the next step. */
+	get problem(): string | undefined {
+		const { home, relay } = this.status ?? {};
+		if (home === "expired") return "This link has expired. Ask for a new one.";
+		if (home === "revoked") return "This link has been revoked. Ask for a new one.";
+		if (relay === "unreachable")
+			return `The relay at ${this.relayUrl} is unreachable, or does not accept this link. Retrying. If this continues, ask for a new link.`;
+		if (home === "refused")
+			return "This link has been revoked, unless the room's server is still starting. Ask for a new link.";
+		return undefined;
+	}
+
 	get peer(): PeerAccess {
 		return { id: this.status?.ownId ?? "", download: this.download };
 	}
@@ -57,7 +69,8 @@ export class PeerSession implements PlaylistRoom {
 		if (this.mayWrite) await this.call("ask", surface, request);
 	}
 
-	readonly download = (source: string): Promise<Blob> => this.call("download", source).catch(failDownload);
+	readonly download = (source: string): Promise<Blob> =>
+		this.call("download", source).catch((cause: Error) => this.#failDownload(cause));
 
 	rename(name: string): Promise<void> {
 		this.name = name.trim();
@@ -105,6 +118,11 @@ export class PeerSession implements PlaylistRoom {
 		await cachePage({ path: location.pathname, assets: [workerUrl, automerge, iroh] }).catch(() => {});
 	}
 
+	#failDownload(cause: Error): never {
+		const message = `The file could not be downloaded from the room's servers: ${cause.message}`;
+		throw new Error(this.problem ?? message);
+	}
+
 	#shownName(): string {
 		return this.name || "Guest";
 	}
@@ -127,9 +145,4 @@ export class PeerSession implements PlaylistRoom {
 			else call.reject(new Error(errorText(event.error.code, event.error.details, event.error.message)));
 		}
 	}
-}
-
-function failDownload(cause: Error): never {
-	const message = `The file could not be downloaded from the room's servers: ${cause.message}`;
-	throw new Error(message);
 }

@@ -154,6 +154,7 @@ export class FileExchange {
 			const isAllowed = (): boolean => rights.opens(ticket) === roomId;
 			const readsRecordings = rights.opensRecordings(ticket);
 			if (roomId !== undefined) return { address, borrows, roomId, isAllowed, readsRecordings };
+			throw new Error("the link has expired or been revoked; ask for a new link");
 		}
 		if (typeof address === "string" && typeof document === "string")
 			for (const visit of await rows.visiting()) {

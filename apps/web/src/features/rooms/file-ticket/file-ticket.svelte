@@ -43,6 +43,7 @@ async function copy(command: string, button: HTMLElement): Promise<void> {
 						Anyone with this command can download the file for a day, or until you sign out or the server
 						restarts.
 					</p>
+					<p>The command needs sendme, a free file transfer program from github.com/n0-computer/sendme.</p>
 					<code class="wrap-anywhere" data-testid="ticket-command">{command}</code>
 					<button
 						type="button"
