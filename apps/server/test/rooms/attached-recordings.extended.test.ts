@@ -137,7 +137,7 @@ describe.skipIf(problem !== undefined)(
 			expect((await fetchAsPeer(await home.link("read"), recording.hash)).code).toBe(0);
 			await expect
 				.poll(async () => (await owner.ok("GET", "/api/me/data")).reads, WITHIN)
-				.toContainEqual(expect.objectContaining({ reader: "token of a room link", ticket: "room" }));
+				.toContainEqual(expect.objectContaining({ reader: "token of another server", ticket: "room" }));
 		});
 	},
 );

@@ -25,8 +25,8 @@ import type { RoomFiles } from "./room-files.ts";
 /** Maximum number of attached recordings in a room. */
 export const MAX_ATTACHED = 500;
 
-/** The reader in the audit log for a server, browser or command-line peer, which has no identity on this server. */
-const PEER: Identity = { kind: "token", name: "of a room link" };
+/** The reader in the audit log for a ticket holder, which has no identity on this server. */
+const PEER: Identity = { kind: "token", name: "of another server" };
 
 /** Dependencies of {@link AttachedRecordings}. */
 export interface AttachedRecordingsContext {
