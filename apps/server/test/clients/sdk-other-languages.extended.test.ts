@@ -261,7 +261,7 @@ assert list(frame.index) == [at(0), at(1), at(2)], frame
 assert frame.attrs["signals"]["heartrate"]["unit"] == "bpm"
 assert len(client.history("py, ü/1", ["note"], start=at(1), end=at(3))) == 1
 assert client.history("py, ü/1", start=at(4), end=at(5)).empty
-print(frame[["heartrate", "accelerometer.z", "note"]].to_json(orient="values"))`);
+print(frame[["heartrate", "accelerometer.z", "note"]].to_json(orient="values", date_format="iso"))`);
 		expect(JSON.parse(output)).toEqual([
 			[70, 3, null],
 			[null, null, null],
