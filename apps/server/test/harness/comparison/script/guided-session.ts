@@ -94,7 +94,9 @@ async function holdSession(room: Room): Promise<string> {
 		at: startMs + 1_000,
 		data: { text: "Everyone is seated" },
 	});
-	await stage.expect("annotation_added");
+	// The server annotates the first phase in the background, so the two pushes have no fixed order.
+	await stage.expect("annotation_added", "Baseline");
+	await stage.expect("annotation_added", "Everyone is seated");
 	await stage.close();
 	await Promise.all(belts.map((belt, index) => breathe(belt, startMs, 13 + 3 * index)));
 	await host.client.outcome("PATCH", `${route}/sessions/${session.id}`, { ended: true });
