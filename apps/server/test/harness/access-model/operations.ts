@@ -2,6 +2,7 @@ import { LOBBY_ROOM_ID } from "@sensocto/protocol";
 import { expect } from "vitest";
 import { Caller } from "../access-fixture.ts";
 import type { Answer } from "../browser-session.ts";
+import { sendAfterGuessLimit } from "./guess-limit.ts";
 import { HOLDER, type ModelNote, type ModelRoom, type ModelSensor, type Share } from "./model.ts";
 import { phoneOperations } from "./phone-practice.ts";
 import { checkDeviceLink, checkPairedPhone } from "./scenes.ts";
@@ -187,7 +188,7 @@ export function operations(world: World, { index, name, sensor }: Choice) {
 		admit: () =>
 			mustWait &&
 			room.mayJoin(name, true) && {
-				prepare: () => by.send("POST", "/api/rooms/join", { code: real.code }),
+				prepare: () => sendAfterGuessLimit(by, "POST", "/api/rooms/join", { code: real.code }),
 				request: [host, "PUT", `${real.path}/waiting/${by.id}`],
 				apply: () => room.join(name, true, "member"),
 			},

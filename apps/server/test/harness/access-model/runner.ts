@@ -16,6 +16,7 @@ import {
 	checkSession,
 	checkTickets,
 } from "./expected-access.ts";
+import { sendAfterGuessLimit } from "./guess-limit.ts";
 import { Listener } from "./listener.ts";
 import { LOCAL } from "./model.ts";
 import { type Choice, type Operation, operations, type Plan } from "./operations.ts";
@@ -162,7 +163,7 @@ export class Runner {
 		const [by, method, path, payload] = request;
 		const began = Date.now();
 		const recover = isOutage ? await rig.killDatabase() : undefined;
-		const { body, status } = await by.send(method, path, payload);
+		const { body, status } = await sendAfterGuessLimit(by, method, path, payload);
 		if (recover !== undefined) {
 			await recover();
 			await expect.poll(() => operator.status("/api/admin/resources/rooms"), WITHIN).toBe(200);
