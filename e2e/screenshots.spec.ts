@@ -35,6 +35,7 @@ const dialogOf = (page: Page): Locator => page.getByRole("dialog").locator(".mod
 const fillPlots = (page: Page, seconds: number): Promise<void> => page.waitForTimeout(seconds * 1_000);
 
 test("lobby", async ({ page }) => {
+	await page.setViewportSize({ width: 1360, height: 592 });
 	await openSettled(page, "/lobby?probe");
 	await fillPlots(page, 10);
 	// A busy machine delays samples, so retry until the plots have no gaps.
