@@ -38,8 +38,9 @@ test("the UI shows a server restart and recovers without a reload", async ({ pag
 });
 
 test("a page opened during an outage loads when the server is back", async ({ page, platform }) => {
-	await page.goto("/");
-	await expect(page.getByTestId("nav-group-admin")).toBeVisible();
+	await page.goto("/?view=live");
+	// Home loads this part last, and the outage must not interrupt it.
+	await expect(page.getByRole("navigation", { name: "Next steps" })).toBeVisible();
 	await platform.halt();
 	await navigateTo(page, "simulator");
 	await expect(page.getByText("The page will open automatically")).toBeVisible();
