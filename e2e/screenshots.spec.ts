@@ -35,7 +35,7 @@ const dialogOf = (page: Page): Locator => page.getByRole("dialog").locator(".mod
 const fillPlots = (page: Page, seconds: number): Promise<void> => page.waitForTimeout(seconds * 1_000);
 
 test("lobby", async ({ page }) => {
-	await page.setViewportSize({ width: 1360, height: 592 });
+	await page.setViewportSize({ width: 1360, height: 586 });
 	await openSettled(page, "/lobby?probe");
 	await fillPlots(page, 10);
 	// A busy machine delays samples, so retry until the plots have no gaps.
@@ -52,6 +52,7 @@ test("sensor page", async ({ page }) => {
 	await openSettled(page, "/sensors/demo-person-4?window=30000");
 	await expect(page.getByTestId("figures")).toContainText(/n\s*7,?\d+\s*gaps\s*none/s);
 	await expect(page.getByText(/viewed in the background|server busy/)).toHaveCount(0);
+	await expect(page.getByText("0 samples/s", { exact: true })).toHaveCount(0);
 	await save("sensor", page);
 });
 
