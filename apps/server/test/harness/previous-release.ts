@@ -13,7 +13,7 @@ const CACHE = `/tmp/sensocto-releases-${userInfo().uid}`;
 const run = promisify(execFile);
 
 /** The commit of the latest release. */
-export const PREVIOUS_RELEASE = "9ada8f91";
+export const PREVIOUS_RELEASE = "f60cb778";
 
 /** A release's source with its own production dependencies. */
 export interface InstalledRelease {

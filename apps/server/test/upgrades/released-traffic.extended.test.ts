@@ -6,7 +6,13 @@ import { expect, it } from "vitest";
 import { hasCommit, installRelease } from "../harness/previous-release.ts";
 import { generateTraffic, generateUploads, type Traffic } from "../harness/traffic/devices.ts";
 
-const RELEASES = { "1.2": "9881cf1c", "1.3": "f7b439a4", "1.4": "bd038824", "1.5": "9ada8f91" };
+const RELEASES = {
+	"1.2": "9881cf1c",
+	"1.3": "f7b439a4",
+	"1.4": "bd038824",
+	"1.5": "9ada8f91",
+	"1.6": "f60cb778",
+};
 const DEVICES = Number(process.env.TRAFFIC_DEVICES ?? 1_500);
 
 type History = readonly (readonly [time: number, value: number])[];

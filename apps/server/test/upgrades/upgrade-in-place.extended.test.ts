@@ -16,7 +16,7 @@ import { serverSettings, TestServer, temporaryDirectory } from "../launch-server
 // Operators have one folder, in which npm replaces the files of the running server. These tests use their commands.
 
 const ROOT = path.join(import.meta.dirname, "../../../..");
-const RELEASES = ["bd038824", PREVIOUS_RELEASE];
+const RELEASES = ["9ada8f91", PREVIOUS_RELEASE];
 const TIMEOUT_MS = 1_200_000;
 /** An operator's PATH, without this checkout's programs and without a PostgreSQL that would take precedence. */
 const PATH = process.env

@@ -114,6 +114,7 @@ import { upgradeGateOf16Migration } from "./migrations/0560-upgrade-gate.ts";
 import { groupedWebhooksMigration } from "./migrations/0580-grouped-webhooks.ts";
 import { courseHistoryMigration } from "./migrations/0581-course-history.ts";
 import { signalSourcesMigration } from "./migrations/0590-signal-sources.ts";
+import { upgradeGateOf17Migration } from "./migrations/0600-upgrade-gate.ts";
 
 /** Migrations by name. */
 export type Migrations = Readonly<
@@ -239,8 +240,9 @@ export const MIGRATIONS: Migrations = {
 	"0540-custom-webhooks": { ...customWebhooksMigration, isCompatible: true },
 	"0550-run-ends": { ...runEndsMigration, isCompatible: true },
 	"0551-accepted-offers": { ...acceptedOffersMigration, isCompatible: true },
-	"0560-upgrade-gate": { ...upgradeGateOf16Migration, isCompatible: true },
+	"0560-upgrade-gate": upgradeGateOf16Migration,
 	"0580-grouped-webhooks": { ...groupedWebhooksMigration, isCompatible: true },
 	"0581-course-history": { ...courseHistoryMigration, isCompatible: true },
 	"0590-signal-sources": { ...signalSourcesMigration, isCompatible: true },
+	"0600-upgrade-gate": { ...upgradeGateOf17Migration, isCompatible: true },
 };

@@ -8,9 +8,9 @@ import type { DatabaseRef } from "./database.ts";
  * migration of the previous release's gate.
  */
 export const GATE = {
-	migration: "0560-upgrade-gate",
-	version: "1.6.0",
-	previous: "0500-upgrade-gate",
+	migration: "0600-upgrade-gate",
+	version: "1.7.0",
+	previous: "0560-upgrade-gate",
 } as const;
 
 const CHECK_MS = 1_000;

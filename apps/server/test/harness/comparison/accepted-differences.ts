@@ -9,19 +9,4 @@ interface AcceptedDifference {
 }
 
 /** Every way in which this version responds differently to the script, other than with a new field. */
-export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
-	{
-		kind: "corrected result",
-		reason: "The InfluxDB routes reject bad data with status 400, so that Home Assistant does not repeat it.",
-		lines: ["mistake: POST /write*.status: 422 → 400"],
-	},
-	{
-		kind: "corrected result",
-		reason: "An entity of Home Assistant has the name and the unit that its lines state.",
-		lines: [
-			'house, dryer: *.sensor_name: * → "Dryer"',
-			'house, dryer: *[value].unit: null → "kWh"',
-			'house, hall: *[temperature].unit: "°C" → "°F"',
-		],
-	},
-];
+export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [];
