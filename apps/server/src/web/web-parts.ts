@@ -1,5 +1,26 @@
 import type { accountsPart } from "../accounts/part.ts";
-import type { DomainParts } from "../domain/domain-parts.ts";
+import type { bioPart } from "../bio/part.ts";
+import type { attentionPart } from "../domain/attention/part.ts";
+import type { callsPart } from "../domain/calls/part.ts";
+import type { connectorsPart } from "../domain/connectors/part.ts";
+import type { deliveryPart } from "../domain/delivery/part.ts";
+import type { loadPart } from "../domain/load/part.ts";
+import type { mirrorsPart } from "../domain/mirrors/part.ts";
+import type { quotasPart } from "../domain/quotas/part.ts";
+import type { recordingsPart } from "../domain/recordings/part.ts";
+import type { sessionsPart } from "../domain/recordings/sessions/part.ts";
+import type { roomsPart } from "../domain/rooms/part.ts";
+import type { sensorIndexPart } from "../domain/sensor-index/part.ts";
+import type { sensorsPart } from "../domain/sensors/part.ts";
+import type { clusterPart } from "../infrastructure/cluster/part.ts";
+import type { databasePart } from "../infrastructure/database/part.ts";
+import type { mailPart } from "../infrastructure/mail/part.ts";
+import type { telemetryPart } from "../infrastructure/telemetry/part.ts";
+import type { auditPart } from "../storage/audit/part.ts";
+import type { blobsPart } from "../storage/blobs/part.ts";
+import type { documentsPart } from "../storage/documents/part.ts";
+import type { historyPart } from "../storage/history/part.ts";
+import type { irohPart } from "../storage/iroh/part.ts";
 import type { devicesPart } from "./devices/part.ts";
 import type { httpPart } from "./http/part.ts";
 import type { liveValuesPart } from "./live-values/part.ts";
@@ -8,12 +29,34 @@ import type { sharePart } from "./share/part.ts";
 import type { socketsPart } from "./socket/part.ts";
 
 /** Parts of the web layer and earlier layers. A part selects its dependencies with `Pick`. */
-export interface WebParts extends DomainParts {
+export interface WebParts {
 	readonly accounts: ReturnType<typeof accountsPart>;
+	readonly attention: ReturnType<typeof attentionPart>;
+	readonly audit: ReturnType<typeof auditPart>;
+	readonly bio: ReturnType<typeof bioPart>;
+	readonly blobs: ReturnType<typeof blobsPart>;
+	readonly calls: ReturnType<typeof callsPart>;
+	readonly cluster: ReturnType<typeof clusterPart>;
+	readonly connectors: ReturnType<typeof connectorsPart>;
+	readonly database: ReturnType<typeof databasePart>;
+	readonly delivery: ReturnType<typeof deliveryPart>;
 	readonly devices: ReturnType<typeof devicesPart>;
+	readonly documents: ReturnType<typeof documentsPart>;
+	readonly history: ReturnType<typeof historyPart>;
 	readonly http: ReturnType<typeof httpPart>;
+	readonly iroh: ReturnType<typeof irohPart>;
 	readonly liveValues: ReturnType<typeof liveValuesPart>;
+	readonly load: ReturnType<typeof loadPart>;
+	readonly mail: ReturnType<typeof mailPart>;
+	readonly mirrors: ReturnType<typeof mirrorsPart>;
 	readonly payloads: ReturnType<typeof payloadsPart>;
+	readonly quotas: ReturnType<typeof quotasPart>;
+	readonly recordings: ReturnType<typeof recordingsPart>;
+	readonly rooms: ReturnType<typeof roomsPart>;
+	readonly sensorIndex: ReturnType<typeof sensorIndexPart>;
+	readonly sensors: ReturnType<typeof sensorsPart>;
+	readonly sessions: ReturnType<typeof sessionsPart>;
 	readonly share: ReturnType<typeof sharePart>;
 	readonly sockets: ReturnType<typeof socketsPart>;
+	readonly telemetry: ReturnType<typeof telemetryPart>;
 }

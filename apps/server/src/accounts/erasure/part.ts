@@ -1,27 +1,35 @@
 import type { Scope } from "@sensocto/supervision";
-import type { DomainParts } from "../../domain/domain-parts.ts";
+import type { MirrorsPart } from "../../domain/mirrors/part.ts";
+import type { RecordingsPart } from "../../domain/recordings/part.ts";
+import type { RoomsPart } from "../../domain/rooms/part.ts";
+import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
+import type { SensorsPart } from "../../domain/sensors/part.ts";
+import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
+import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { Job } from "../../infrastructure/job.ts";
+import type { MailPart } from "../../infrastructure/mail/part.ts";
 import { type Base, type Part, worker } from "../../part.ts";
+import type { AuditPart } from "../../storage/audit/part.ts";
+import type { BlobsPart } from "../../storage/blobs/part.ts";
+import type { DocumentsPart } from "../../storage/documents/part.ts";
+import type { HistoryPart } from "../../storage/history/part.ts";
 import type { AccountsPart } from "../part.ts";
 import { Erasure } from "./erasure.ts";
 import { FileErasure } from "./file-erasure.ts";
 
-interface Dependencies
-	extends Pick<
-		DomainParts,
-		| "audit"
-		| "blobs"
-		| "cluster"
-		| "database"
-		| "documents"
-		| "history"
-		| "mail"
-		| "mirrors"
-		| "recordings"
-		| "rooms"
-		| "sensorIndex"
-		| "sensors"
-	> {
+interface Dependencies {
+	readonly audit: AuditPart;
+	readonly blobs: BlobsPart;
+	readonly cluster: ClusterPart;
+	readonly database: DatabasePart;
+	readonly documents: DocumentsPart;
+	readonly history: HistoryPart;
+	readonly mail: MailPart;
+	readonly mirrors: MirrorsPart;
+	readonly recordings: RecordingsPart;
+	readonly rooms: RoomsPart;
+	readonly sensorIndex: SensorIndexPart;
+	readonly sensors: SensorsPart;
 	readonly accounts: AccountsPart;
 }
 

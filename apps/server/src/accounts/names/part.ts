@@ -1,12 +1,22 @@
 import type { Alerts } from "../../domain/alerts/alerts.ts";
-import type { DomainParts } from "../../domain/domain-parts.ts";
+import type { CallsPart } from "../../domain/calls/part.ts";
+import type { RoomsPart } from "../../domain/rooms/part.ts";
+import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
+import type { SensorsPart } from "../../domain/sensors/part.ts";
+import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import type { Base, Part } from "../../part.ts";
+import type { AuditPart } from "../../storage/audit/part.ts";
 import type { AccountsPart } from "../part.ts";
 import { followOwner, type RenamedPerson } from "./device-name.ts";
 import { renameStoredDevices } from "./stored-device-names.ts";
 
-interface Dependencies
-	extends Pick<DomainParts, "audit" | "calls" | "database" | "rooms" | "sensorIndex" | "sensors"> {
+interface Dependencies {
+	readonly audit: AuditPart;
+	readonly calls: CallsPart;
+	readonly database: DatabasePart;
+	readonly rooms: RoomsPart;
+	readonly sensorIndex: SensorIndexPart;
+	readonly sensors: SensorsPart;
 	readonly accounts: AccountsPart;
 	readonly alerts: { readonly alerts: Pick<Alerts, "renameSensor"> };
 }

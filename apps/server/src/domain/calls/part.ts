@@ -1,9 +1,10 @@
 import { type CallNetwork, callTopic, type DashboardMetric } from "@sensocto/protocol";
 import { Ref, Supervisor } from "@sensocto/supervision";
+import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { type Base, type Config, UNBOUNDED, worker } from "../../part.ts";
-import type { DomainParts } from "../domain-parts.ts";
 import type { RoomPerson } from "../rooms/live/presence.ts";
+import type { RoomsPart } from "../rooms/part.ts";
 import { CallHandle, type CallListener } from "./call-handle.ts";
 import { CallRegistry } from "./call-registry.ts";
 import type { CallServer } from "./call-server.ts";
@@ -11,7 +12,10 @@ import { JanusProcess } from "./janus/janus-process.ts";
 import { StunResponder } from "./stun-responder.ts";
 import { turnCredentials } from "./turn-credentials.ts";
 
-type Dependencies = Pick<DomainParts, "cluster" | "rooms">;
+interface Dependencies {
+	readonly cluster: ClusterPart;
+	readonly rooms: RoomsPart;
+}
 
 /** Voice and video calls in rooms: their servers, the STUN responder and Janus. */
 export function callsPart(

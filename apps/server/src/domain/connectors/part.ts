@@ -1,10 +1,16 @@
+import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { type Base, worker } from "../../part.ts";
-import type { DomainParts } from "../domain-parts.ts";
+import type { SensorIndexPart } from "../sensor-index/part.ts";
+import type { SensorsPart } from "../sensors/part.ts";
 import { ConnectorNames } from "./connector-names.ts";
 import { connectorResources } from "./connector-resources.ts";
 import { Connectors } from "./connectors.ts";
 
-type Dependencies = Pick<DomainParts, "database" | "sensorIndex" | "sensors">;
+interface Dependencies {
+	readonly database: DatabasePart;
+	readonly sensorIndex: SensorIndexPart;
+	readonly sensors: SensorsPart;
+}
 
 /** The devices and apps that send sensor data, as shown to their owners. */
 export function connectorsPart(

@@ -1,11 +1,19 @@
 import type { Base } from "../../part.ts";
 import { isGuestId } from "../../policy/identity.ts";
 import { effectiveTerms } from "../../policy/sharing.ts";
-import type { DomainParts } from "../domain-parts.ts";
+import type { RecordingsPart } from "../recordings/part.ts";
+import type { RoomsPart } from "../rooms/part.ts";
+import type { SensorIndexPart } from "../sensor-index/part.ts";
 import type { SensorRecord } from "../sensors/live/sensor-record.ts";
+import type { SensorsPart } from "../sensors/part.ts";
 import { OwnSensors } from "./own-sensors.ts";
 
-type Dependencies = Pick<DomainParts, "recordings" | "rooms" | "sensorIndex" | "sensors">;
+interface Dependencies {
+	readonly recordings: RecordingsPart;
+	readonly rooms: RoomsPart;
+	readonly sensorIndex: SensorIndexPart;
+	readonly sensors: SensorsPart;
+}
 
 /** Shows people who can see and record their sensors, and applies the rooms' retention setting for guests. */
 export function privacyPart({ parts }: Base, dependencies: Dependencies) {

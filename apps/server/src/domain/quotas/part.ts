@@ -1,14 +1,17 @@
 import { getHeapStatistics } from "node:v8";
+import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { type Base, worker } from "../../part.ts";
 import type { Identity } from "../../policy/identity.ts";
-import type { DomainParts } from "../domain-parts.ts";
 import { heapLimit } from "../load/signals/heap-use.ts";
+import type { SensorIndexPart } from "../sensor-index/part.ts";
 import { ConnectionQuota } from "./connection-quota.ts";
 import { Quotas } from "./quotas.ts";
 import { storedBytes } from "./stored-bytes.ts";
 import { Uploads } from "./uploads.ts";
 
-interface Dependencies extends Pick<DomainParts, "database" | "sensorIndex"> {
+interface Dependencies {
+	readonly database: DatabasePart;
+	readonly sensorIndex: SensorIndexPart;
 	readonly accounts: { readonly roles: { identityOf(personId: string): Identity } };
 }
 

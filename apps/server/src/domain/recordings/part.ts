@@ -1,12 +1,22 @@
+import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { type Base, worker } from "../../part.ts";
 import type { Identity } from "../../policy/identity.ts";
-import type { DomainParts } from "../domain-parts.ts";
+import type { BlobsPart } from "../../storage/blobs/part.ts";
+import type { AttentionPart } from "../attention/part.ts";
 import type { ExportsPart } from "../exports/part.ts";
+import type { QuotasPart } from "../quotas/part.ts";
+import type { RoomsPart } from "../rooms/part.ts";
+import type { SensorIndexPart } from "../sensor-index/part.ts";
 import { RecordingAttacher } from "./recording-attacher.ts";
 import { Recordings } from "./recordings.ts";
 
-interface Dependencies
-	extends Pick<DomainParts, "attention" | "blobs" | "database" | "quotas" | "rooms" | "sensorIndex"> {
+interface Dependencies {
+	readonly attention: AttentionPart;
+	readonly blobs: BlobsPart;
+	readonly database: DatabasePart;
+	readonly quotas: QuotasPart;
+	readonly rooms: RoomsPart;
+	readonly sensorIndex: SensorIndexPart;
 	readonly exports: ExportsPart;
 	readonly accounts: {
 		readonly roles: { identityOf(id: string): Identity };

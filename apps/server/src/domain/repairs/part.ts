@@ -1,15 +1,24 @@
+import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
+import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import type { Base } from "../../part.ts";
-import type { DomainParts } from "../domain-parts.ts";
+import type { HistoryPart } from "../../storage/history/part.ts";
+import type { MirrorsPart } from "../mirrors/part.ts";
+import type { RoomsPart } from "../rooms/part.ts";
+import type { SensorIndexPart } from "../sensor-index/part.ts";
+import type { SensorsPart } from "../sensors/part.ts";
 import type { ThresholdWatch } from "../thresholds/threshold-watch.ts";
 import type { Thresholds } from "../thresholds/thresholds.ts";
 import { SampleRepairs } from "./sample-repairs.ts";
 import { ScaleChanges } from "./scale-changes.ts";
 
-interface Dependencies
-	extends Pick<
-		DomainParts,
-		"cluster" | "database" | "history" | "mirrors" | "rooms" | "sensorIndex" | "sensors"
-	> {
+interface Dependencies {
+	readonly cluster: ClusterPart;
+	readonly database: DatabasePart;
+	readonly history: HistoryPart;
+	readonly mirrors: MirrorsPart;
+	readonly rooms: RoomsPart;
+	readonly sensorIndex: SensorIndexPart;
+	readonly sensors: SensorsPart;
 	readonly thresholds: {
 		readonly watch: Pick<ThresholdWatch, "followShift" | "followValues">;
 		readonly thresholds: Thresholds;

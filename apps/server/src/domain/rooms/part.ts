@@ -2,17 +2,26 @@ import { randomBytes } from "node:crypto";
 import path from "node:path";
 import { LOBBY_ROOM_ID } from "@sensocto/protocol";
 import { Ref, type Scope, Supervisor } from "@sensocto/supervision";
+import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
 import { Outbox } from "../../infrastructure/database/outbox.ts";
+import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { type Base, UNBOUNDED, worker } from "../../part.ts";
 import type { Identity } from "../../policy/identity.ts";
+import type { AuditPart } from "../../storage/audit/part.ts";
 import type { Blob } from "../../storage/blobs/blob-files.ts";
+import type { BlobsPart } from "../../storage/blobs/part.ts";
+import type { DocumentsPart } from "../../storage/documents/part.ts";
+import type { HistoryPart } from "../../storage/history/part.ts";
 import { firstTimeOfSensor } from "../../storage/history/read/stored-signals.ts";
+import type { IrohPart } from "../../storage/iroh/part.ts";
 import { IROH_CLAIM } from "../../storage/iroh/part.ts";
-import type { DomainParts } from "../domain-parts.ts";
+import type { MirrorsPart } from "../mirrors/part.ts";
 import { Phones } from "../practice/phones/phones.ts";
 import { PracticePlans } from "../practice/practice-plans.ts";
 import { PracticeRooms } from "../practice/practice-rooms.ts";
 import { PracticeSharing } from "../practice/practice-sharing.ts";
+import type { SensorIndexPart } from "../sensor-index/part.ts";
+import type { SensorsPart } from "../sensors/part.ts";
 import { AnnotationPermissions } from "./annotations/annotation-permissions.ts";
 import { type AnnotationEvent, Annotations } from "./annotations/annotations.ts";
 import { RoomStatePhase } from "./documents/room-state-phase.ts";
@@ -40,20 +49,17 @@ import { WaitingRooms } from "./waiting-room.ts";
 
 const VISIT_SWEEP_MS = 5_000;
 
-interface Dependencies
-	extends Pick<
-		DomainParts,
-		| "audit"
-		| "blobs"
-		| "cluster"
-		| "database"
-		| "documents"
-		| "history"
-		| "iroh"
-		| "mirrors"
-		| "sensorIndex"
-		| "sensors"
-	> {
+interface Dependencies {
+	readonly audit: AuditPart;
+	readonly blobs: BlobsPart;
+	readonly cluster: ClusterPart;
+	readonly database: DatabasePart;
+	readonly documents: DocumentsPart;
+	readonly history: HistoryPart;
+	readonly iroh: IrohPart;
+	readonly mirrors: MirrorsPart;
+	readonly sensorIndex: SensorIndexPart;
+	readonly sensors: SensorsPart;
 	readonly accounts: {
 		readonly renamed: {
 			readonly listeners: RoomServerContext["renames"];

@@ -1,14 +1,21 @@
 import { type AttributeSummary, ListenerSet } from "@sensocto/protocol";
 import type { Scope } from "@sensocto/supervision";
+import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
 import { adoptWorkerFolders, workerFolder } from "../../infrastructure/cluster/worker-slot.ts";
+import type { DatabasePart } from "../../infrastructure/database/part.ts";
+import type { MailPart } from "../../infrastructure/mail/part.ts";
 import { messageFiles } from "../../infrastructure/outbound/message-files.ts";
 import { pacePushover } from "../../infrastructure/outbound/pace-pushover.ts";
 import { postWebhook } from "../../infrastructure/outbound/post-webhook.ts";
 import { type Base, worker } from "../../part.ts";
 import type { Identity } from "../../policy/identity.ts";
+import type { HistoryPart } from "../../storage/history/part.ts";
 import { FOR_EVER } from "../../storage/history/removal/affected-series.ts";
-import type { DomainParts } from "../domain-parts.ts";
+import type { AttentionPart } from "../attention/part.ts";
+import type { MirrorsPart } from "../mirrors/part.ts";
+import type { SensorIndexPart } from "../sensor-index/part.ts";
 import { summarise } from "../sensors/listing/summarise.ts";
+import type { SensorsPart } from "../sensors/part.ts";
 import type { Recipient } from "./alarm-channels.ts";
 import { AlarmNotices } from "./alarm-notices.ts";
 import { AlarmSender } from "./alarm-sender.ts";
@@ -24,11 +31,15 @@ import { type Threshold, Thresholds } from "./thresholds.ts";
 
 const QUEUE_FOLDER = "alarm-queue";
 
-interface Dependencies
-	extends Pick<
-		DomainParts,
-		"attention" | "cluster" | "database" | "history" | "mail" | "mirrors" | "sensorIndex" | "sensors"
-	> {
+interface Dependencies {
+	readonly attention: AttentionPart;
+	readonly cluster: ClusterPart;
+	readonly database: DatabasePart;
+	readonly history: HistoryPart;
+	readonly mail: MailPart;
+	readonly mirrors: MirrorsPart;
+	readonly sensorIndex: SensorIndexPart;
+	readonly sensors: SensorsPart;
 	readonly accounts: {
 		readonly me: {
 			accountOf(who: Identity): Promise<string | null>;

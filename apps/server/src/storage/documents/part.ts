@@ -145,3 +145,5 @@ export function documentsPart(
 		{ health, held, issuers, list, registry, rights, tickets },
 	);
 }
+
+export type DocumentsPart = ReturnType<typeof documentsPart>;

@@ -1,23 +1,34 @@
+import type { ClusterPart } from "../../../infrastructure/cluster/part.ts";
+import type { DatabasePart } from "../../../infrastructure/database/part.ts";
 import { uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
 import { type Base, worker } from "../../../part.ts";
 import type { Identity } from "../../../policy/identity.ts";
 import { historyStart, NO_HISTORY } from "../../../policy/may.ts";
-import type { DomainParts } from "../../domain-parts.ts";
+import type { HistoryPart } from "../../../storage/history/part.ts";
 import { PracticeInbox } from "../../practice/inbox/practice-inbox.ts";
 import { PracticeReceipts } from "../../practice/inbox/practice-receipts.ts";
 import { PracticeSensors, type PracticeSensorsContext } from "../../practice/inbox/practice-sensors.ts";
+import type { QuotasPart } from "../../quotas/part.ts";
+import type { RoomsPart } from "../../rooms/part.ts";
 import type { Room } from "../../rooms/room.ts";
+import type { SensorIndexPart } from "../../sensor-index/part.ts";
+import type { SensorsPart } from "../../sensors/part.ts";
+import type { RecordingsPart } from "../part.ts";
 import { Attendees } from "./attendees.ts";
 import { Participants, type ParticipantsContext } from "./participants.ts";
 import { RunningSessions } from "./running-sessions.ts";
 import { SessionEffects } from "./session-effects.ts";
 import { Sessions } from "./sessions.ts";
 
-interface Dependencies
-	extends Pick<
-		DomainParts,
-		"cluster" | "database" | "history" | "quotas" | "recordings" | "rooms" | "sensorIndex" | "sensors"
-	> {
+interface Dependencies {
+	readonly cluster: ClusterPart;
+	readonly database: DatabasePart;
+	readonly history: HistoryPart;
+	readonly quotas: QuotasPart;
+	readonly recordings: RecordingsPart;
+	readonly rooms: RoomsPart;
+	readonly sensorIndex: SensorIndexPart;
+	readonly sensors: SensorsPart;
 	readonly accounts: Pick<ParticipantsContext, "guests" | "users"> & {
 		readonly renamed: PracticeSensorsContext["renamed"];
 		readonly roles: { identityOf(id: string): Identity };
