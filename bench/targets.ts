@@ -163,11 +163,7 @@ export const TARGETS: Readonly<Record<string, Targets>> = {
 	"phone-sources": { "main thread": NO_SLOWER },
 	"pipe-1-1": { "ratio to Mosquitto": atLeast(9) },
 	predictor: { "MSE ours": atMost(0.06), ...exact({ "MSE persistence": atLeast("MSE ours") }) },
-	"real-frames": {
-		[`*: ratio to ${PREVIOUS}`]: atLeast(1),
-		// This equals 0.65 of the CPU time.
-		"*motion: ratio to Sensocto 1.4": atLeast(1.54),
-	},
+	"real-frames": { [`*: ratio to ${PREVIOUS}`]: atLeast(1) },
 	reload: { "pause in a reload": NO_SLOWER },
 	report: { "time with the synchrony": NO_SLOWER, "longest block": NO_SLOWER },
 	"room-100x20": {

@@ -7,12 +7,12 @@ import { hasCommit, installRelease } from "../../apps/server/test/harness/previo
 import { type Result, Unavailable } from "../benchmark.ts";
 
 /** The name of the latest release as a peer. */
-export const PREVIOUS = "Sensocto 1.5";
+export const PREVIOUS = "Sensocto 1.6";
 
 /** The commits of the two releases that this version must not be slower than, by their names as peers. */
 export const RELEASES: Readonly<Record<string, string>> = {
-	[PREVIOUS]: "9ada8f91",
-	"Sensocto 1.4": "bd038824",
+	[PREVIOUS]: "f60cb778",
+	"Sensocto 1.5": "9ada8f91",
 };
 
 /** Returns the directory of a release with its own dependencies. @throws Unavailable without its commit */
