@@ -1,8 +1,8 @@
 import { SearchIndex } from "../apps/server/src/domain/search/search-index.ts";
 import type { Searchable } from "../apps/server/src/domain/search/searchable.ts";
 import { Registry } from "../apps/server/src/domain/sensor-index/registry.ts";
+import type { SensorRecord } from "../apps/server/src/domain/sensor-index/sensor-record.ts";
 import { searchableSensors } from "../apps/server/src/domain/sensors/listing/searchable-sensors.ts";
-import type { SensorRecord } from "../apps/server/src/domain/sensors/live/sensor-record.ts";
 import type { Identity } from "../apps/server/src/policy/identity.ts";
 import type { AttributeSummary, SensorSummary } from "../packages/protocol/src/index.ts";
 import type { BenchContext, Result } from "./benchmark.ts";

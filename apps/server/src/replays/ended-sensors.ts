@@ -1,5 +1,5 @@
 import type { Registry } from "../domain/sensor-index/registry.ts";
-import type { SensorRecord } from "../domain/sensors/live/sensor-record.ts";
+import type { SensorRecord } from "../domain/sensor-index/sensor-record.ts";
 import type { SensorRemovals } from "../domain/sensors/removal/sensor-removals.ts";
 import type { Retries } from "../infrastructure/retries.ts";
 import { SerialQueue } from "../infrastructure/serial-queue.ts";

@@ -2,7 +2,7 @@ import { Ref, Supervisor } from "@sensocto/supervision";
 import { FakeClock } from "@sensocto/testkit";
 import { expect, it } from "vitest";
 import { Registry } from "../domain/sensor-index/registry.ts";
-import type { SensorRecord } from "../domain/sensors/live/sensor-record.ts";
+import type { SensorRecord } from "../domain/sensor-index/sensor-record.ts";
 import { Retries } from "../infrastructure/retries.ts";
 import { worker } from "../part.ts";
 import type { Identity } from "../policy/identity.ts";

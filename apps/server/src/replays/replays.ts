@@ -3,7 +3,7 @@ import type { Release, Scope, Worker } from "@sensocto/supervision";
 import type { Room } from "../domain/rooms/room.ts";
 import type { RoomStore } from "../domain/rooms/room-store.ts";
 import type { Ownership } from "../domain/sensor-index/ownership.ts";
-import type { SensorRecord } from "../domain/sensors/live/sensor-record.ts";
+import type { SensorRecord } from "../domain/sensor-index/sensor-record.ts";
 import type { SensorRemovals } from "../domain/sensors/removal/sensor-removals.ts";
 import { type Identity, personOf } from "../policy/identity.ts";
 import { may } from "../policy/may.ts";

@@ -3,6 +3,7 @@ import type { alertsPart } from "../domain/alerts/part.ts";
 import type { analysisPart } from "../domain/analysis/part.ts";
 import type { exportsPart } from "../domain/exports/part.ts";
 import type { importsPart } from "../domain/imports/part.ts";
+import type { practicePart } from "../domain/practice/part.ts";
 import type { privacyPart } from "../domain/privacy/part.ts";
 import type { repairsPart } from "../domain/repairs/part.ts";
 import type { reportsPart } from "../domain/reports/part.ts";
@@ -28,6 +29,7 @@ export interface ServerParts extends WebParts {
 	readonly exports: ReturnType<typeof exportsPart>;
 	readonly httpData: ReturnType<typeof httpDataPart>;
 	readonly imports: ReturnType<typeof importsPart>;
+	readonly practice: ReturnType<typeof practicePart>;
 	readonly privacy: ReturnType<typeof privacyPart>;
 	readonly repairs: ReturnType<typeof repairsPart>;
 	readonly replays: ReturnType<typeof replaysPart>;

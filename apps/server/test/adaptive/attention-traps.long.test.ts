@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { ViewerCondition } from "../../src/domain/attention/viewer-cap.ts";
-import { ViewerInterest } from "../../src/domain/attention/viewer-interest.ts";
+import { ViewerInterest } from "../../src/domain/delivery/viewers/viewer-interest.ts";
 import { liveSensors, TestDevice } from "../../src/domain/sensors/testing/live-sensors.ts";
 import { AttentionRig, lease } from "../harness/attention-rig.ts";
 

@@ -8,8 +8,8 @@ import { AlertFeed } from "../../src/domain/alerts/alert-feed.ts";
 import { Alerts } from "../../src/domain/alerts/alerts.ts";
 import { AttributeStore } from "../../src/domain/samples/attribute-store.ts";
 import { Registry } from "../../src/domain/sensor-index/registry.ts";
+import { SensorRecord } from "../../src/domain/sensor-index/sensor-record.ts";
 import { StreamFeatures } from "../../src/domain/sensors/features/stream-features.ts";
-import { SensorRecord } from "../../src/domain/sensors/live/sensor-record.ts";
 
 const SPIKE_AT = 600;
 const SHIFT_AT = 900;

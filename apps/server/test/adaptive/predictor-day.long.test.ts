@@ -9,7 +9,7 @@ import { BioRig } from "../../src/bio/testing/bio-rig.ts";
 import { learnedWeek } from "../../src/bio/testing/learned-week.ts";
 import { DAY_MINUTES, MINUTE_MS, TRAFFIC_KINDS, weekTraffic } from "../../src/bio/testing/week-traffic.ts";
 import { AttentionTable } from "../../src/domain/attention/attention-table.ts";
-import { ViewerInterest } from "../../src/domain/attention/viewer-interest.ts";
+import { ViewerInterest } from "../../src/domain/delivery/viewers/viewer-interest.ts";
 import { lease } from "../harness/attention-rig.ts";
 
 const NAME = "PredictiveLoadBalancer";

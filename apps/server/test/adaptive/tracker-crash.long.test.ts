@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import type { ViewerInterest } from "../../src/domain/attention/viewer-interest.ts";
+import type { ViewerInterest } from "../../src/domain/delivery/viewers/viewer-interest.ts";
 import { AttentionRig, lease } from "../harness/attention-rig.ts";
 
 const VIEWERS = 50;

@@ -5,7 +5,7 @@ import { type InterestChange, type LoadReading, Wires } from "../../src/bio/wire
 import { AttentionTable } from "../../src/domain/attention/attention-table.ts";
 import { AttentionTracker } from "../../src/domain/attention/attention-tracker.ts";
 import { ALL_ATTRIBUTES } from "../../src/domain/attention/sensor-interest.ts";
-import { ViewerInterest } from "../../src/domain/attention/viewer-interest.ts";
+import { ViewerInterest } from "../../src/domain/delivery/viewers/viewer-interest.ts";
 
 /** The attention table, its supervised tracker and viewers without sockets, on a virtual clock. */
 export class AttentionRig {

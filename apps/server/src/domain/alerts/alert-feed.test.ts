@@ -4,7 +4,7 @@ import { FakeClock } from "@sensocto/testkit";
 import { describe, expect, it } from "vitest";
 import { type NoveltyAlarm, Wires } from "../../bio/wires.ts";
 import { Registry } from "../sensor-index/registry.ts";
-import { SensorRecord } from "../sensors/live/sensor-record.ts";
+import { SensorRecord } from "../sensor-index/sensor-record.ts";
 import { AlertFeed } from "./alert-feed.ts";
 import { Alerts, MAX_ALERTS } from "./alerts.ts";
 

@@ -3,8 +3,8 @@ import type { Scope, Worker } from "@sensocto/supervision";
 import type { NoveltyAlarm, Wires } from "../../bio/wires.ts";
 import type { Peers } from "../../infrastructure/cluster/peers.ts";
 import type { Registry } from "../sensor-index/registry.ts";
+import type { SensorRecord } from "../sensor-index/sensor-record.ts";
 import type { Sources } from "../sensor-index/sources.ts";
-import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import type { Alerts } from "./alerts.ts";
 
 /** Dependencies of {@link AlertFeed}. */

@@ -4,8 +4,8 @@ import type { Waveform } from "@sensocto/signals";
 import { type Identity, personOf } from "../../policy/identity.ts";
 import type { TimeRange } from "../../storage/history/read/stored-hours.ts";
 import type { Exports } from "../exports/exports.ts";
+import { servePages } from "../exports/signal-pages.ts";
 import { type HrvJob, type HrvResult, hrvThreads } from "./hrv-thread.ts";
-import { servePages } from "./signal-pages.ts";
 
 /** Long pages save time, because the query for each also reads the preceding minute. */
 const PAGE_SAMPLES = 250_000;

@@ -2,7 +2,7 @@ import { analyseBeats, type BeatList, lengthOf, listBeats, readBeats } from "@se
 import { phrase, SensoctoError } from "@sensocto/protocol";
 import { type HrvAnalysis, type Waveform, WaveformIntervals } from "@sensocto/signals";
 import { Threads } from "../../infrastructure/threads.ts";
-import { type PageCalls, type SignalInfo, withPages } from "./signal-pages.ts";
+import { type PageCalls, type SignalInfo, withPages } from "../exports/signal-pages.ts";
 
 /** Maximum number of intervals per analysis: about three days. It bounds the memory of an analysis. */
 const MAX_INTERVALS = 300_000;

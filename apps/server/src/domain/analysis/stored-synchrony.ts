@@ -13,9 +13,9 @@ import {
 } from "@sensocto/signals";
 import { Threads } from "../../infrastructure/threads.ts";
 import type { TimeRange } from "../../storage/history/read/stored-hours.ts";
+import { type PageCalls, type SignalInfo, withPages } from "../exports/signal-pages.ts";
 import { comparePhases } from "../synchrony/compare-phases.ts";
 import { type PhaseInput, phaseInput } from "../synchrony/phase-input.ts";
-import { type PageCalls, type SignalInfo, withPages } from "./signal-pages.ts";
 
 /** Default time between two points, in ms. The verdict needs a significant result for this long. */
 const STEP_MS = 5_000;

@@ -6,8 +6,8 @@ import type { SessionPart } from "@sensocto/signals";
 import { type Identity, personOf } from "../../policy/identity.ts";
 import type { TimeRange } from "../../storage/history/read/stored-hours.ts";
 import type { Exports } from "../exports/exports.ts";
+import { type SignalInfo, servePages } from "../exports/signal-pages.ts";
 import { COMPARED_TYPES } from "../synchrony/phase-input.ts";
-import { type SignalInfo, servePages } from "./signal-pages.ts";
 import { neededRange, synchronyThreads } from "./stored-synchrony.ts";
 
 /** Maximum length of a range, and of the range times the number of sensors. The CPU time grows with the latter. */

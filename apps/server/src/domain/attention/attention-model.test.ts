@@ -2,10 +2,10 @@ import type { AttentionLevel, Lease } from "@sensocto/protocol";
 import { FakeClock } from "@sensocto/testkit";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { ViewerInterest } from "../delivery/viewers/viewer-interest.ts";
 import { AttentionTable } from "./attention-table.ts";
 import { TAIL_MS } from "./tails.ts";
 import type { ViewerCap } from "./viewer-cap.ts";
-import { ViewerInterest } from "./viewer-interest.ts";
 
 const SENSORS = ["a", "a:b"] as const;
 const ATTRIBUTES = ["*", "hr"] as const;

@@ -4,7 +4,7 @@ import { DemandClasses } from "../../bio/budget/allocate-classes.ts";
 import { messageCost } from "../../bio/budget/budget-cost.ts";
 import type { DemandSource } from "../../bio/resource-arbiter.ts";
 import type { Registry } from "../sensor-index/registry.ts";
-import type { SensorRecord } from "../sensors/live/sensor-record.ts";
+import type { SensorRecord } from "../sensor-index/sensor-record.ts";
 import type { AttentionTable } from "./attention-table.ts";
 import { deviceCap } from "./device-battery.ts";
 import { boundedBy } from "./viewer-cap.ts";

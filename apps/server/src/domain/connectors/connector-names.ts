@@ -2,7 +2,7 @@ import type { Scope, Worker } from "@sensocto/supervision";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
 import type { Registry } from "../sensor-index/registry.ts";
-import type { SensorRecord } from "../sensors/live/sensor-record.ts";
+import type { SensorRecord } from "../sensor-index/sensor-record.ts";
 
 /** Dependencies of {@link ConnectorNames}. */
 export interface ConnectorNamesContext {

@@ -8,7 +8,7 @@ import type { Person } from "../../policy/identity.ts";
 import type { ConnectorsTable } from "../../storage/history/tables.ts";
 import { storable } from "../../storage/history/write/describe-sensors.ts";
 import type { Registry } from "../sensor-index/registry.ts";
-import type { SensorRecord } from "../sensors/live/sensor-record.ts";
+import type { SensorRecord } from "../sensor-index/sensor-record.ts";
 import type { ConnectorNames } from "./connector-names.ts";
 import type { Connector } from "./connector-resources.ts";
 import type { OwnedConnectorsTable } from "./tables.ts";

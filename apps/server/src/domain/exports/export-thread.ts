@@ -1,7 +1,7 @@
 import { type Exported, type ExportFormat, WRITERS } from "@sensocto/formats";
 import type { Clock } from "@sensocto/supervision";
 import { Threads } from "../../infrastructure/threads.ts";
-import { type PageCalls, type SignalInfo, servePages, withPages } from "../analysis/signal-pages.ts";
+import { type PageCalls, type SignalInfo, servePages, withPages } from "./signal-pages.ts";
 
 /** Time after which a download that reads nothing is aborted to free its thread, in ms. */
 const STALL_MS = 60_000;

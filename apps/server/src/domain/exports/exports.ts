@@ -30,7 +30,7 @@ import type { Annotations } from "../rooms/annotations/annotations.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
 import type { Registry } from "../sensor-index/registry.ts";
 import type { SensorIdResolver } from "../sensor-index/sensor-id-resolver.ts";
-import type { SensorRecord } from "../sensors/live/sensor-record.ts";
+import type { SensorRecord } from "../sensor-index/sensor-record.ts";
 import { writeOnThread } from "./export-thread.ts";
 import { peopleNames } from "./people-names.ts";
 import { SignalCatalogue } from "./signal-catalogue.ts";

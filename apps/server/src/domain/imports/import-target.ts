@@ -5,12 +5,12 @@ import type { SensorStore } from "../../storage/history/sensor-store.ts";
 import type { AdoptedSensor } from "../../storage/history/staging/adopt-series.ts";
 import { IMPORTER } from "../../storage/history/staging/staged-samples.ts";
 import type { DisplaySettingsStore } from "../sensor-index/display-settings.ts";
+import { registerStored } from "../sensor-index/known-sensors.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
 import type { Registry } from "../sensor-index/registry.ts";
 import type { SensorIdResolver } from "../sensor-index/sensor-id-resolver.ts";
-import type { SensorRecord } from "../sensors/live/sensor-record.ts";
+import type { SensorRecord } from "../sensor-index/sensor-record.ts";
 import type { Sensors } from "../sensors/live/sensors.ts";
-import { registerStored } from "../sensors/recall/known-sensors.ts";
 import type { StagedSensor } from "./import-run.ts";
 import type { TargetSignal } from "./stored-signal.ts";
 

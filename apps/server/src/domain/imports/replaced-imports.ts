@@ -3,7 +3,7 @@ import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 import type { DisplaySettingsStore } from "../sensor-index/display-settings.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
-import type { SensorRecord } from "../sensors/live/sensor-record.ts";
+import type { SensorRecord } from "../sensor-index/sensor-record.ts";
 import type { SensorRemovals } from "../sensors/removal/sensor-removals.ts";
 import type { ImportStore, StoredImport } from "./import-store.ts";
 

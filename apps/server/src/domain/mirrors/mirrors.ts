@@ -5,7 +5,7 @@ import { coalesce } from "../../infrastructure/coalesce.ts";
 import type { SensorStore } from "../../storage/history/sensor-store.ts";
 import type { ByteLedger } from "../samples/budget/byte-ledger.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
-import type { SensorRecord } from "../sensors/live/sensor-record.ts";
+import type { SensorRecord } from "../sensor-index/sensor-record.ts";
 import type { SensorsPart } from "../sensors/part.ts";
 import type { SensorNotice, SensorSubscription, StreamNotice, Tenure } from "./messages.ts";
 import { OwnedSensors } from "./owned-sensors.ts";

@@ -3,8 +3,8 @@ import type { Peers } from "../../infrastructure/cluster/peers.ts";
 import type { AttentionTable } from "../attention/attention-table.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
 import type { Registry } from "../sensor-index/registry.ts";
+import type { SensorRecord } from "../sensor-index/sensor-record.ts";
 import { summariseAsStored } from "../sensors/listing/summarise.ts";
-import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import type { SensorNotice, Tenure } from "./messages.ts";
 import { dropMirror } from "./subscriptions.ts";
 

@@ -1,10 +1,10 @@
 import { attributeType, decodeStreamFrame, type StreamBlock, type StreamFrame } from "@sensocto/protocol";
-import type { ViewingContext } from "../attention/viewing.ts";
 import type { StreamTopic } from "../delivery/topics/stream-topic.ts";
+import type { ViewingContext } from "../delivery/viewers/viewing.ts";
 import type { Backlog } from "../delivery/viewers/watch-table.ts";
 import { type Attribute, strideOf } from "../samples/attribute.ts";
 import type { AttributeStore } from "../samples/attribute-store.ts";
-import type { SensorRecord } from "../sensors/live/sensor-record.ts";
+import type { SensorRecord } from "../sensor-index/sensor-record.ts";
 import type { StreamNotice } from "./messages.ts";
 import type { Subscriptions } from "./subscriptions.ts";
 

@@ -1,10 +1,10 @@
 import { SensoctoError } from "@sensocto/protocol";
 import type { Peers } from "../../infrastructure/cluster/peers.ts";
 import { SingleFlight } from "../../infrastructure/single-flight.ts";
-import type { ViewingContext } from "../attention/viewing.ts";
 import { LANES_MS } from "../delivery/topics/delivery-class.ts";
+import type { ViewingContext } from "../delivery/viewers/viewing.ts";
+import type { SensorRecord } from "../sensor-index/sensor-record.ts";
 import { summarise } from "../sensors/listing/summarise.ts";
-import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import type { Tenure } from "./messages.ts";
 import type { OwnedSensors } from "./owned-sensors.ts";
 import type { RemoteSensors } from "./remote-sensors.ts";

@@ -1,10 +1,10 @@
 import type { AttentionLevel } from "@sensocto/protocol";
 import type { Peers } from "../../infrastructure/cluster/peers.ts";
 import { ALL_ATTRIBUTES } from "../attention/sensor-interest.ts";
-import type { ViewingContext } from "../attention/viewing.ts";
+import type { ViewingContext } from "../delivery/viewers/viewing.ts";
 import { AttributeStore } from "../samples/attribute-store.ts";
 import type { ByteLedger } from "../samples/budget/byte-ledger.ts";
-import type { SensorRecord } from "../sensors/live/sensor-record.ts";
+import type { SensorRecord } from "../sensor-index/sensor-record.ts";
 import type { SensorSubscription } from "./messages.ts";
 
 /** Time in ms for which a mirror is kept after its last viewer has left, so that it survives a page reload. */

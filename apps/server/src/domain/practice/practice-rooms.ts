@@ -4,7 +4,7 @@ import type { Room, RoomEvent } from "../rooms/room.ts";
 import { DEFAULT_DETAILS, type RoomDetails } from "../rooms/room-resources.ts";
 import type { RoomRows } from "../rooms/room-rows.ts";
 import type { RoomStore } from "../rooms/room-store.ts";
-import type { PracticeSharing } from "./practice-sharing.ts";
+import type { PracticeSharing } from "../rooms/sharing/practice/practice-sharing.ts";
 
 /** The waiting room, from which no host can admit anyone, also rules out tickets. */
 const DETAILS: RoomDetails = {

@@ -8,7 +8,7 @@ import { describeSharing } from "../rooms/sharing/describe-sharing.ts";
 import type { GrantRows } from "../rooms/sharing/grant-rows.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
 import type { Registry } from "../sensor-index/registry.ts";
-import type { SensorRecord } from "../sensors/live/sensor-record.ts";
+import type { SensorRecord } from "../sensor-index/sensor-record.ts";
 
 const NO_NOTICES = JSON.stringify({ recorded: [], consent_needed: [] } satisfies PrivacyNotices);
 

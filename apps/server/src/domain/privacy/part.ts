@@ -4,7 +4,7 @@ import { effectiveTerms } from "../../policy/sharing.ts";
 import type { RecordingsPart } from "../recordings/part.ts";
 import type { RoomsPart } from "../rooms/part.ts";
 import type { SensorIndexPart } from "../sensor-index/part.ts";
-import type { SensorRecord } from "../sensors/live/sensor-record.ts";
+import type { SensorRecord } from "../sensor-index/sensor-record.ts";
 import type { SensorsPart } from "../sensors/part.ts";
 import { OwnSensors } from "./own-sensors.ts";
 

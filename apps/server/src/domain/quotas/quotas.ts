@@ -5,7 +5,7 @@ import type { Retries } from "../../infrastructure/retries.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
 import type { Registry } from "../sensor-index/registry.ts";
-import type { SensorRecord } from "../sensors/live/sensor-record.ts";
+import type { SensorRecord } from "../sensor-index/sensor-record.ts";
 
 /** Interval for finding people whose storage should be measured again, in ms. */
 const CHECK_MS = 5_000;

@@ -5,10 +5,8 @@ import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { type RowLimit, withinLimits } from "../../infrastructure/database/row-limits.ts";
 import type { Schema } from "../../infrastructure/database/schema.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
+import { MAX_RECORDINGS } from "../quotas/max-recordings.ts";
 import type { RecordingRow, RecordingsTable, SessionRow, StoredPhase } from "./tables.ts";
-
-/** Maximum number of recordings per user, including hosted sessions, and of sessions per practice room. */
-export const MAX_RECORDINGS = 10_000;
 
 /** Maximum number of sessions per query. Other work runs between the queries of a long list. */
 const PAGE_SIZE = 500;

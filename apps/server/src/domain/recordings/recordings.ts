@@ -11,7 +11,7 @@ import type { AttentionTable } from "../attention/attention-table.ts";
 import type { RoomStore } from "../rooms/room-store.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
 import type { Registry } from "../sensor-index/registry.ts";
-import type { SensorRecord } from "../sensors/live/sensor-record.ts";
+import type { SensorRecord } from "../sensor-index/sensor-record.ts";
 import { type RecordingChange, RecordingRows } from "./recording-rows.ts";
 import type { RecordingRow } from "./tables.ts";
 

@@ -26,8 +26,8 @@ import {
 	shiftSamples,
 	undoShift,
 } from "../../storage/history/removal/shift-samples.ts";
-import type { Phones } from "../practice/phones/phones.ts";
 import type { GrantStore } from "../rooms/sharing/grant-store.ts";
+import type { Phones } from "../rooms/sharing/practice/phones.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
 import type { Sources } from "../sensor-index/sources.ts";
 import type { SensorRemovals } from "../sensors/removal/sensor-removals.ts";

@@ -4,7 +4,7 @@ import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { Edit } from "../../storage/history/removal/edit-list.ts";
 import type { Rescale } from "../../storage/history/removal/rescale-samples.ts";
 import type { Registry } from "../sensor-index/registry.ts";
-import type { SensorRecord } from "../sensors/live/sensor-record.ts";
+import type { SensorRecord } from "../sensor-index/sensor-record.ts";
 import { isSameScale, type SignalConversion } from "../thresholds/rescaled-limits.ts";
 import { latestOf, shownUnit } from "../thresholds/signal-level.ts";
 import type { Thresholds } from "../thresholds/thresholds.ts";

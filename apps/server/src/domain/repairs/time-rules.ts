@@ -6,7 +6,7 @@ import { followShift } from "../../policy/shifted-grants.ts";
 import type { Edit } from "../../storage/history/removal/edit-list.ts";
 import { type Shift, targetOf } from "../../storage/history/removal/shift-samples.ts";
 import type { GrantStore } from "../rooms/sharing/grant-store.ts";
-import type { SensorRecord } from "../sensors/live/sensor-record.ts";
+import type { SensorRecord } from "../sensor-index/sensor-record.ts";
 import { moveRecordings } from "./shifted-recordings.ts";
 
 type Column = { [Table in keyof Schema]: `${Table}.${keyof Schema[Table] & string}` }[keyof Schema];

@@ -5,7 +5,7 @@ import type { ConditionReport } from "@sensocto/protocol/schemas";
 import type { TimeRange } from "@sensocto/signals";
 import { Threads } from "../../infrastructure/threads.ts";
 import { type Identity, personOf, withListedIds } from "../../policy/identity.ts";
-import { type PageCalls, type SignalInfo, servePages, withPages } from "../analysis/signal-pages.ts";
+import { type PageCalls, type SignalInfo, servePages, withPages } from "../exports/signal-pages.ts";
 import type { ImportStore } from "../imports/import-store.ts";
 import type { Annotations } from "../rooms/annotations/annotations.ts";
 import { hasEvents, MAX_EVENTS, type NamedEvent, phasesOf, readEvents } from "./event-phases.ts";

@@ -4,14 +4,10 @@ import { type Base, worker } from "../../part.ts";
 import type { Identity } from "../../policy/identity.ts";
 import type { AnalysisPart } from "../analysis/part.ts";
 import type { ExportsPart } from "../exports/part.ts";
-import { HostedPeople } from "../practice/progress/hosted-people.ts";
-import { PersonProgress } from "../practice/progress/person-progress.ts";
-import { ProgressSummaries } from "../practice/progress/progress-summaries.ts";
 import type { RecordingsPart } from "../recordings/part.ts";
 import type { SessionsPart } from "../recordings/sessions/part.ts";
 import type { RoomsPart } from "../rooms/part.ts";
 import type { SensorIndexPart } from "../sensor-index/part.ts";
-import type { SensorsPart } from "../sensors/part.ts";
 import { ReportAccess } from "./report-access.ts";
 import { Reports } from "./reports.ts";
 import { ResultsFiller } from "./results-filler.ts";
@@ -29,25 +25,13 @@ interface Dependencies {
 	readonly sensorIndex: SensorIndexPart;
 	readonly recordings: RecordingsPart;
 	readonly rooms: RoomsPart;
-	readonly sensors: SensorsPart;
 	readonly sessions: SessionsPart;
 }
 
 /** Reports: the results of a session or recording, per person and phase. */
 export function reportsPart(
 	{ clock, log, parts }: Base,
-	{
-		accounts,
-		analysis,
-		cluster,
-		database,
-		exports,
-		sensorIndex,
-		recordings,
-		rooms,
-		sensors,
-		sessions,
-	}: Dependencies,
+	{ accounts, analysis, cluster, database, exports, sensorIndex, recordings, rooms, sessions }: Dependencies,
 ) {
 	const access = new ReportAccess({
 		clock,
@@ -71,8 +55,6 @@ export function reportsPart(
 		rows,
 	});
 	const reports = new Reports({ ...context, access, results });
-	const progress = new PersonProgress({ ...context, access, results });
-	const summaries = new ProgressSummaries({ clock, exports: exports.signals, progress });
 	const filler = new ResultsFiller({
 		clock,
 		exports: exports.signals,
@@ -82,17 +64,10 @@ export function reportsPart(
 		rows,
 		sessions: sessions.sessions,
 	});
-	const people = new HostedPeople({
-		access,
-		attendees: sessions.attendees,
-		clock,
-		participants: sessions.participants,
-		plans: rooms.plans,
-		store: rooms.store,
-		summaryOf: (id) => sensors.directory.peek()?.get(id),
-	});
 	return parts.make(
 		{ workers: [worker("ResultsFiller", () => filler)], jobs: [filler.job] },
-		{ context, people, progress, reports, summaries },
+		{ access, context, reports, results },
 	);
 }
+
+export type ReportsPart = ReturnType<typeof reportsPart>;

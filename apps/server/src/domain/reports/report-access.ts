@@ -9,7 +9,7 @@ import type { Annotations } from "../rooms/annotations/annotations.ts";
 import type { RoomStore } from "../rooms/room-store.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
 import type { Registry } from "../sensor-index/registry.ts";
-import type { SensorRecord } from "../sensors/live/sensor-record.ts";
+import type { SensorRecord } from "../sensor-index/sensor-record.ts";
 import { type Attendance, type Member, SENSOR_PREFIX, type Subject, subjectOf } from "./subjects.ts";
 
 /** Dependencies of {@link ReportAccess}. */

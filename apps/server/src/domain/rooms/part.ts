@@ -16,10 +16,6 @@ import { firstTimeOfSensor } from "../../storage/history/read/stored-signals.ts"
 import type { IrohPart } from "../../storage/iroh/part.ts";
 import { IROH_CLAIM } from "../../storage/iroh/part.ts";
 import type { MirrorsPart } from "../mirrors/part.ts";
-import { Phones } from "../practice/phones/phones.ts";
-import { PracticePlans } from "../practice/practice-plans.ts";
-import { PracticeRooms } from "../practice/practice-rooms.ts";
-import { PracticeSharing } from "../practice/practice-sharing.ts";
 import type { SensorIndexPart } from "../sensor-index/part.ts";
 import type { SensorsPart } from "../sensors/part.ts";
 import { AnnotationPermissions } from "./annotations/annotation-permissions.ts";
@@ -42,6 +38,8 @@ import { RoomRows } from "./room-rows.ts";
 import { RoomStore } from "./room-store.ts";
 import { searchableRooms } from "./searchable-rooms.ts";
 import { GrantStore } from "./sharing/grant-store.ts";
+import { Phones } from "./sharing/practice/phones.ts";
+import { PracticeSharing } from "./sharing/practice/practice-sharing.ts";
 import { RoomSharing } from "./sharing/room-sharing.ts";
 import { SURFACES } from "./surfaces/registry.ts";
 import { VisitingSensors } from "./visiting-sensors.ts";
@@ -125,12 +123,6 @@ export function roomsPart(
 		grants,
 		phones,
 		rows,
-		store,
-	});
-	const practice = new PracticeRooms({ rows, sharing: practiceSharing, store });
-	const plans = new PracticePlans({
-		database: database.ref,
-		isSimulated: (id) => sensors.directory.peek()?.get(id)?.provenance === "simulated",
 		store,
 	});
 	const sharing = new RoomSharing({
@@ -307,9 +299,7 @@ export function roomsPart(
 			live,
 			memberships,
 			phase,
-			plans,
 			phones,
-			practice,
 			practiceSharing,
 			tables: new TablesOfRooms(annotations, notePermissions, savedStates, copies, store, {
 				attached,

@@ -11,8 +11,6 @@ import {
 import { PUBLIC } from "../../policy/resources.ts";
 import type { RoomResource } from "../../policy/rooms.ts";
 import { MAX_ANNOTATIONS } from "../../storage/documents/document-guard.ts";
-import { Phones } from "../practice/phones/phones.ts";
-import { PracticeSharing } from "../practice/practice-sharing.ts";
 import { Annotations } from "./annotations/annotations.ts";
 import { readJoinCode } from "./join-code.ts";
 import { Memberships } from "./memberships.ts";
@@ -21,6 +19,8 @@ import type { RoomDetails } from "./room-resources.ts";
 import { RoomRows } from "./room-rows.ts";
 import { RoomStore } from "./room-store.ts";
 import { GrantStore } from "./sharing/grant-store.ts";
+import { Phones } from "./sharing/practice/phones.ts";
+import { PracticeSharing } from "./sharing/practice/practice-sharing.ts";
 import { RoomSharing } from "./sharing/room-sharing.ts";
 import { VisitingSensors } from "./visiting-sensors.ts";
 

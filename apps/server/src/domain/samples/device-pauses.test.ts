@@ -1,7 +1,7 @@
 import { backpressureConfig } from "@sensocto/protocol";
 import { describe, expect, it } from "vitest";
+import { SensorRecord } from "../sensor-index/sensor-record.ts";
 import { SensorDevices } from "../sensors/live/sensor-devices.ts";
-import { SensorRecord } from "../sensors/live/sensor-record.ts";
 import { AttributeStore } from "./attribute-store.ts";
 import { DevicePauses } from "./device-pauses.ts";
 

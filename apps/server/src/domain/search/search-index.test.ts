@@ -3,8 +3,8 @@ import type { Scope } from "@sensocto/supervision";
 import { describe, expect, it } from "vitest";
 import { type Identity, OPEN } from "../../policy/identity.ts";
 import { Registry } from "../sensor-index/registry.ts";
+import type { SensorRecord } from "../sensor-index/sensor-record.ts";
 import { type FoundSensor, searchableSensors } from "../sensors/listing/searchable-sensors.ts";
-import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import { SearchIndex } from "./search-index.ts";
 import type { Searchable } from "./searchable.ts";
 

@@ -6,14 +6,14 @@ import type { AuditPart } from "../../storage/audit/part.ts";
 import { SensorStore } from "../../storage/history/sensor-store.ts";
 import { STAGING } from "../../storage/history/staging/staged-samples.ts";
 import type { SensorWatcher } from "../samples/sample-listener.ts";
-import type { SensorRecord } from "../sensors/live/sensor-record.ts";
-import { loadKnownSensors } from "../sensors/recall/known-sensors.ts";
 import { DisplaySettingsStore } from "./display-settings.ts";
+import { loadKnownSensors } from "./known-sensors.ts";
 import { OwnerRows } from "./owner-rows.ts";
 import { Ownership } from "./ownership.ts";
 import { Registry } from "./registry.ts";
 import { RegistryWorker } from "./registry-worker.ts";
 import { SensorHardware } from "./sensor-hardware.ts";
+import type { SensorRecord } from "./sensor-record.ts";
 import { sensorResources } from "./sensor-resources.ts";
 import { Sources } from "./sources.ts";
 

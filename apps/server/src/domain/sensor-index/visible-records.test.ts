@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { VisibleSensors } from "../../policy/visible-sensors.ts";
-import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import { Registry } from "./registry.ts";
+import type { SensorRecord } from "./sensor-record.ts";
 import { visibleRecords } from "./visible-records.ts";
 
 function open(visibleIds: ConstructorParameters<typeof VisibleSensors>[0]) {

@@ -1,6 +1,6 @@
 import type { VisibleSensors } from "../../policy/visible-sensors.ts";
-import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import type { Registry } from "./registry.ts";
+import type { SensorRecord } from "./sensor-record.ts";
 
 type Records = Pick<Registry<SensorRecord>, "lookup" | "values">;
 

@@ -10,8 +10,8 @@ import {
 import type { Attribute, Sample } from "../samples/attribute.ts";
 import { MIN_ARRIVAL_GAP_MS } from "../samples/recent-arrivals.ts";
 import type { SensorWatcher } from "../samples/sample-listener.ts";
-import { idleTimeoutMs, type LastRequest } from "../sensors/live/last-request.ts";
-import type { SensorRecord } from "../sensors/live/sensor-record.ts";
+import { idleTimeoutMs, type LastRequest } from "../sensor-index/last-request.ts";
+import type { SensorRecord } from "../sensor-index/sensor-record.ts";
 import { activeAlarm, changedAt, silenceOf } from "./alarm-state.ts";
 import type { Downtime } from "./downtime.ts";
 import type { Arrivals } from "./shared-arrivals.ts";

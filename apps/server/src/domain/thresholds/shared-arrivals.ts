@@ -3,7 +3,7 @@ import type { Logger } from "pino";
 import type { Peers } from "../../infrastructure/cluster/peers.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { PendingWrites } from "../../infrastructure/pending-writes.ts";
-import type { LastRequest } from "../sensors/live/last-request.ts";
+import type { LastRequest } from "../sensor-index/last-request.ts";
 import type { Intervals } from "./usual-interval.ts";
 
 const TOPIC = "thresholds.arrivals";

@@ -10,8 +10,8 @@ import {
 	SensoctoError,
 	typeOfAttribute,
 } from "@sensocto/protocol";
+import type { SensorRecord } from "../sensor-index/sensor-record.ts";
 import { hasNewestSample } from "../sensors/listing/summarise.ts";
-import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import type { Bounds } from "./bounds.ts";
 import type { Threshold } from "./thresholds.ts";
 

@@ -14,8 +14,8 @@ import type { RemovalRange } from "../../storage/history/removal/move-samples.ts
 import type { Sample } from "../samples/attribute.ts";
 import type { SensorWatcher } from "../samples/sample-listener.ts";
 import { isInFuture, ON_TIME_MS } from "../samples/times/sample-clock.ts";
+import type { SensorRecord } from "../sensor-index/sensor-record.ts";
 import type { DeletedSamples } from "../sensor-index/sources.ts";
-import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import { activeAlarm, type Crossing, changedAt, readingOf } from "./alarm-state.ts";
 import { afterShift, isDeleted, type ShiftedSamples } from "./deleted-quotes.ts";
 import type { Downtime } from "./downtime.ts";

@@ -7,8 +7,8 @@ import type { SelectedSamples } from "../../storage/history/removal/affected-ser
 import type { AttentionTable } from "../attention/attention-table.ts";
 import type { SensorWatcher } from "../samples/sample-listener.ts";
 import type { Registry } from "../sensor-index/registry.ts";
+import type { SensorRecord } from "../sensor-index/sensor-record.ts";
 import type { DeletedSamples } from "../sensor-index/sources.ts";
-import type { SensorRecord } from "../sensors/live/sensor-record.ts";
 import { type AlarmState, activeAlarm, isNotificationDue, silenceOf } from "./alarm-state.ts";
 import { ArrivalWatch } from "./arrival-watch.ts";
 import { affects, type ShiftedSamples, withoutDeleted, withShifted } from "./deleted-quotes.ts";

@@ -25,7 +25,7 @@ import { viewerRoutes } from "./viewer-token-routes.ts";
 
 /** Mounts the routes for signing in, profiles, guests, tokens and invitations. */
 export function accountRoutesPart({ clock, config, parts }: Base, server: ServerParts): Part {
-	const { accounts, cluster, codeGuard, database, history, mail, privacy, rooms } = server;
+	const { accounts, cluster, codeGuard, database, history, mail, practice, privacy, rooms } = server;
 	const { auth, authenticator, canRemember, endRevoked, erase, guests, guestStore, me, publicUrl } = accounts;
 	const { ownership, registry, idResolver } = server.sensorIndex;
 	const { quotas } = server.quotas;
@@ -81,7 +81,7 @@ export function accountRoutesPart({ clock, config, parts }: Base, server: Server
 		},
 		routes: async (app) => {
 			await viewerRoutes(app, { ownership, viewerTokens: accounts.viewerTokens });
-			await profileRoutes(app, { ...accounts, attendees, ownership, plans: rooms.plans });
+			await profileRoutes(app, { ...accounts, attendees, ownership, plans: practice.plans });
 			rememberRoutes(app, {
 				canRemember,
 				endRevoked,
@@ -103,8 +103,8 @@ export function accountRoutesPart({ clock, config, parts }: Base, server: Server
 				quotas,
 				attendees,
 				memberships: rooms.memberships,
-				plans: rooms.plans,
-				practice: rooms.practice,
+				plans: practice.plans,
+				practice: practice.rooms,
 			});
 			await myDataRoutes(app, { audit, me, quotas, ownSensors: privacy.ownSensors });
 		},

@@ -7,8 +7,8 @@ import type { UserStore } from "../../accounts/users/user-store.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { Registry } from "../../domain/sensor-index/registry.ts";
+import type { SensorRecord } from "../../domain/sensor-index/sensor-record.ts";
 import { recordsOf } from "../../domain/sensor-index/visible-records.ts";
-import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { may, mayKnowName } from "../../policy/may.ts";
 

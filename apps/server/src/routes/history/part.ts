@@ -13,6 +13,7 @@ import { reportRoutes } from "./report-routes.ts";
 export function historyRoutesPart({ clock, parts }: Base, server: ServerParts): Part {
 	const { analysis, audit, database, exports, imports, recordings, replays, reports, sensorIndex } = server;
 	const { me } = server.accounts;
+	const { people, progress, summaries } = server.practice;
 	return parts.make({
 		routes: async (app) => {
 			await app.register((own) => importRoutes(own, imports.imports));
@@ -26,12 +27,7 @@ export function historyRoutesPart({ clock, parts }: Base, server: ServerParts): 
 			await analysisRoutes(app, analysis.hrv, analysis.synchrony);
 			await correctionRoutes(app, { clock, database: database.ref, exports: exports.signals });
 			await reportRoutes(app, reports.reports, { ...reports.context, imports: imports.store });
-			progressRoutes(app, {
-				me,
-				people: reports.people,
-				progress: reports.progress,
-				summaries: reports.summaries,
-			});
+			progressRoutes(app, { me, people, progress, summaries });
 			await replayRoutes(app, {
 				audit: audit.log,
 				clock,

@@ -1,4 +1,3 @@
-import { RestrictedPractice } from "../../domain/practice/restricted-practice.ts";
 import { routesOnOwner } from "../../infrastructure/cluster/routes-on-owner.ts";
 import type { Base, Part } from "../../part.ts";
 import { SIMULATOR_CLAIM } from "../../simulator/part.ts";
@@ -34,7 +33,8 @@ export function roomRoutesPart({ clock, config, parts, retries }: Base, server: 
 	const { guests, me } = server.accounts;
 	const { annotations, files, memberships, practiceSharing, rows, sharing, store, waiting } = server.rooms;
 	const { remoteRooms, views } = server.roomEndpoints;
-	const { inbox, participants, sessions } = server.sessions;
+	const { inbox, plans, restricted } = server.practice;
+	const { participants, sessions } = server.sessions;
 	const { ownership, idResolver } = server.sensorIndex;
 	const audit = server.audit.log;
 	const { peerLinks } = server.iroh;
@@ -78,13 +78,8 @@ export function roomRoutesPart({ clock, config, parts, retries }: Base, server: 
 			sharingRoutes(app, { me, ownership, idResolver, sharing, store });
 			await sensorTypeRoutes(app, { store, sensorTypes: roomSensorTypes.sensorTypes });
 			await sessionRoutes(app, { me, sessions, store });
-			const restricted = new RestrictedPractice({
-				clock,
-				database: database.ref,
-				practice: server.rooms.practice,
-			});
 			practiceRoutes(app, { clock, inbox, me, participants, practiceSharing, restricted, sessions, store });
-			planRoutes(app, { audit, me, plans: server.rooms.plans, store });
+			planRoutes(app, { audit, me, plans, store });
 			await routesOnOwner(app, SIMULATOR_CLAIM, (own) =>
 				roomSimulations(own, {
 					retries,

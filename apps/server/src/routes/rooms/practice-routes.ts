@@ -9,9 +9,9 @@ import type { Clock } from "@sensocto/supervision";
 import { z } from "zod";
 import type { Me } from "../../accounts/me.ts";
 import type { PracticeInbox } from "../../domain/practice/inbox/practice-inbox.ts";
-import type { PracticeSharing } from "../../domain/practice/practice-sharing.ts";
 import type { RestrictedPractice } from "../../domain/practice/restricted-practice.ts";
 import type { Participants } from "../../domain/recordings/sessions/participants.ts";
+import type { PracticeSharing } from "../../domain/rooms/sharing/practice/practice-sharing.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { SessionRoutesContext } from "./session-routes.ts";
 

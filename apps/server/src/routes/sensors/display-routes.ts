@@ -7,7 +7,7 @@ import {
 } from "@sensocto/protocol/schemas";
 import type { Ref } from "@sensocto/supervision";
 import { z } from "zod";
-import type { Phones } from "../../domain/practice/phones/phones.ts";
+import type { Phones } from "../../domain/rooms/sharing/practice/phones.ts";
 import type {
 	DisplaySettingsChange,
 	DisplaySettingsStore,
@@ -15,9 +15,9 @@ import type {
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { Registry } from "../../domain/sensor-index/registry.ts";
 import type { SensorHardware } from "../../domain/sensor-index/sensor-hardware.ts";
+import type { SensorRecord } from "../../domain/sensor-index/sensor-record.ts";
 import { macAddress, sensorAccess } from "../../domain/sensor-index/sensor-resources.ts";
 import type { SensorsStateAgent } from "../../domain/sensors/listing/sensors-state-agent.ts";
-import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { personOf } from "../../policy/identity.ts";
 import { ALL_HISTORY, may, readableRanges } from "../../policy/may.ts";

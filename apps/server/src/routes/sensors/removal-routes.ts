@@ -3,11 +3,11 @@ import { doneSchema, removalSchema, sensorResponseSchema } from "@sensocto/proto
 import type { Ref } from "@sensocto/supervision";
 import type { FastifyRequest } from "fastify";
 import { z } from "zod";
-import type { Phones } from "../../domain/practice/phones/phones.ts";
 import type { SampleRepairs } from "../../domain/repairs/sample-repairs.ts";
+import type { Phones } from "../../domain/rooms/sharing/practice/phones.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
+import type { SensorRecord } from "../../domain/sensor-index/sensor-record.ts";
 import type { SensorsStateAgent } from "../../domain/sensors/listing/sensors-state-agent.ts";
-import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
 import type { SensorRemovals } from "../../domain/sensors/removal/sensor-removals.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";

@@ -1,6 +1,6 @@
 import { isRecord, isTimestamp } from "@sensocto/protocol";
 import { DeviceClock } from "../../domain/samples/times/device-clock.ts";
-import type { OffsetEstimate, SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
+import type { OffsetEstimate, SensorRecord } from "../../domain/sensor-index/sensor-record.ts";
 import type { ConnectionInfo } from "../socket/channels/channel.ts";
 
 /** The round trip is measured several times in quick succession at first, then at longer intervals (in ms). */

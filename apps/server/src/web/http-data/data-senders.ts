@@ -1,6 +1,6 @@
 import { type BackpressureConfig, SensoctoError } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
-import { idleTimeoutMs } from "../../domain/sensors/live/last-request.ts";
+import { idleTimeoutMs } from "../../domain/sensor-index/last-request.ts";
 import { KeyedQueue } from "../../infrastructure/keyed-queue.ts";
 import { type AdapterDevice, SensorAdapter } from "../devices/sensor-adapter.ts";
 import type { Deliver, SensorPart } from "../payloads/message-reader.ts";

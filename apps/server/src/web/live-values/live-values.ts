@@ -2,14 +2,14 @@ import { type AttributeType, LIMITS, type Subscription, typeOfAttribute } from "
 import type { Release } from "@sensocto/supervision";
 import type { Logger } from "pino";
 import { ALL_ATTRIBUTES } from "../../domain/attention/sensor-interest.ts";
-import { Viewing, type ViewingContext } from "../../domain/attention/viewing.ts";
 import type { ViewerSink } from "../../domain/delivery/viewers/viewer.ts";
+import { Viewing, type ViewingContext } from "../../domain/delivery/viewers/viewing.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { SensorAudience } from "../../domain/sensor-index/sensor-audience.ts";
 import type { SensorIdResolver } from "../../domain/sensor-index/sensor-id-resolver.ts";
+import type { SensorRecord } from "../../domain/sensor-index/sensor-record.ts";
 import { visibleRecords } from "../../domain/sensor-index/visible-records.ts";
 import { shownTo, summarise } from "../../domain/sensors/listing/summarise.ts";
-import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
 import { SerialQueue } from "../../infrastructure/serial-queue.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";
 import type { VisibleSensors } from "../../policy/visible-sensors.ts";

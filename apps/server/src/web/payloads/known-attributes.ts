@@ -2,7 +2,7 @@ import type { KnownAttribute, KnownAttributes } from "@sensocto/formats/messages
 import { readAttributeName, typeOfAttribute } from "@sensocto/protocol";
 import { payloadAt } from "../../domain/delivery/codecs/rows-fragment.ts";
 import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
-import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
+import type { SensorRecord } from "../../domain/sensor-index/sensor-record.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 

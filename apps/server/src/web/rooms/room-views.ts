@@ -1,19 +1,19 @@
 import type { Annotation, RoomRole, RoomView, SensorSummary } from "@sensocto/protocol";
 import type { ResponseBody, roomSensorSchema } from "@sensocto/protocol/schemas";
 import type { Ref } from "@sensocto/supervision";
-import { stoppedPhones } from "../../domain/practice/practice-pauses.ts";
 import type { AnnotationPermissions } from "../../domain/rooms/annotations/annotation-permissions.ts";
 import { ANONYMOUS_GUEST, type RoomPerson } from "../../domain/rooms/live/presence.ts";
 import type { Room } from "../../domain/rooms/room.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
+import { stoppedPhones } from "../../domain/rooms/sharing/practice/practice-pauses.ts";
 import { waitingIn } from "../../domain/rooms/waiting-room.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { Registry } from "../../domain/sensor-index/registry.ts";
 import type { SensorAudience } from "../../domain/sensor-index/sensor-audience.ts";
+import type { SensorRecord } from "../../domain/sensor-index/sensor-record.ts";
 import { recordsOf } from "../../domain/sensor-index/visible-records.ts";
 import type { SensorsStateAgent } from "../../domain/sensors/listing/sensors-state-agent.ts";
 import { shownTo } from "../../domain/sensors/listing/summarise.ts";
-import type { SensorRecord } from "../../domain/sensors/live/sensor-record.ts";
 import { type Identity, isGuestId } from "../../policy/identity.ts";
 import { may, readsAsOwner } from "../../policy/may.ts";
 

@@ -2,7 +2,7 @@ import { MINUTE_MS } from "@sensocto/protocol";
 import type { Clock, Scope } from "@sensocto/supervision";
 import type { OutcomeMinute, Wires } from "../../../bio/wires.ts";
 import { deviceCap } from "../../attention/device-battery.ts";
-import type { SensorRecord } from "../../sensors/live/sensor-record.ts";
+import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 import type { StreamSource } from "../topics/stream-source.ts";
 import { DelayCounts } from "./delay-counts.ts";
 

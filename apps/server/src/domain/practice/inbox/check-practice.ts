@@ -12,7 +12,7 @@ import {
 } from "@sensocto/protocol";
 import type { FinishedPractice, PracticeSignal } from "@sensocto/protocol/schemas";
 import { yieldIfBusy } from "../../../infrastructure/time-slice.ts";
-import { FEELING_ATTRIBUTES } from "./feeling-signals.ts";
+import { FEELING_ATTRIBUTES } from "../../recordings/sessions/feeling-signals.ts";
 
 /** A device's estimate of the server's clock can be ahead by this much, in ms. */
 const CLOCK_TOLERANCE_MS = 5_000;

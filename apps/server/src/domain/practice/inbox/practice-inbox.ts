@@ -9,15 +9,15 @@ import { KeyedQueue } from "../../../infrastructure/keyed-queue.ts";
 import type { Identity } from "../../../policy/identity.ts";
 import { may } from "../../../policy/may.ts";
 import type { Recordings } from "../../recordings/recordings.ts";
+import { FEELING_ATTRIBUTES, feelingSignals } from "../../recordings/sessions/feeling-signals.ts";
 import type { Sessions } from "../../recordings/sessions/sessions.ts";
 import type { StoredPhase } from "../../recordings/tables.ts";
 import type { Room } from "../../rooms/room.ts";
 import type { RoomStore } from "../../rooms/room-store.ts";
+import type { Phones } from "../../rooms/sharing/practice/phones.ts";
 import type { RoomSharing } from "../../rooms/sharing/room-sharing.ts";
-import type { Phones } from "../phones/phones.ts";
 import type { PracticeRooms } from "../practice-rooms.ts";
 import { checkPractice, invalidPractice } from "./check-practice.ts";
-import { FEELING_ATTRIBUTES, feelingSignals } from "./feeling-signals.ts";
 import type { PracticeReceipts } from "./practice-receipts.ts";
 import type { PracticeSensors } from "./practice-sensors.ts";
 

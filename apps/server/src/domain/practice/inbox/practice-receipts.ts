@@ -1,7 +1,7 @@
 import { SensoctoError } from "@sensocto/protocol";
 import type pg from "pg";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
-import { MAX_RECORDINGS } from "../../recordings/recording-rows.ts";
+import { MAX_RECORDINGS } from "../../quotas/max-recordings.ts";
 import type { StoredPhase } from "../../recordings/tables.ts";
 
 /** A practice that has ended. Times are in ms since 1970. */

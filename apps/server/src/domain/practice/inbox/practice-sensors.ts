@@ -8,11 +8,11 @@ import { may } from "../../../policy/may.ts";
 import type { Removals } from "../../../storage/history/removal/removals.ts";
 import type { StagedSamples } from "../../../storage/history/staging/staged-samples.ts";
 import { type Quotas, storageExceeded } from "../../quotas/quotas.ts";
+import { UPLOADS_CONNECTOR_ID } from "../../rooms/sharing/practice/phones.ts";
 import { storageKind } from "../../samples/attribute.ts";
 import type { Ownership } from "../../sensor-index/ownership.ts";
 import type { SensorIdResolver } from "../../sensor-index/sensor-id-resolver.ts";
 import type { SensorRemovals } from "../../sensors/removal/sensor-removals.ts";
-import { UPLOADS_CONNECTOR_ID } from "../phones/phones.ts";
 
 /** Number of samples that are appended without a pause. */
 const STEP_SAMPLES = 1_024;

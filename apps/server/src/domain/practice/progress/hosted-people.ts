@@ -13,7 +13,7 @@ import type { ReportAccess } from "../../reports/report-access.ts";
 import { SENSOR_PREFIX } from "../../reports/subjects.ts";
 import type { Room } from "../../rooms/room.ts";
 import type { RoomStore } from "../../rooms/room-store.ts";
-import { gapsOf, phoneStops, subtractPeriods } from "../practice-pauses.ts";
+import { gapsOf, phoneStops, subtractPeriods } from "../../rooms/sharing/practice/practice-pauses.ts";
 import { goalsOf, type PracticePlans, plansFor } from "../practice-plans.ts";
 import { type Client, followUpsOf, type Group } from "./follow-up.ts";
 

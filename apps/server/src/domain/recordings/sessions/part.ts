@@ -1,14 +1,8 @@
 import type { ClusterPart } from "../../../infrastructure/cluster/part.ts";
 import type { DatabasePart } from "../../../infrastructure/database/part.ts";
-import { uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
 import { type Base, worker } from "../../../part.ts";
 import type { Identity } from "../../../policy/identity.ts";
 import { historyStart, NO_HISTORY } from "../../../policy/may.ts";
-import type { HistoryPart } from "../../../storage/history/part.ts";
-import { PracticeInbox } from "../../practice/inbox/practice-inbox.ts";
-import { PracticeReceipts } from "../../practice/inbox/practice-receipts.ts";
-import { PracticeSensors, type PracticeSensorsContext } from "../../practice/inbox/practice-sensors.ts";
-import type { QuotasPart } from "../../quotas/part.ts";
 import type { RoomsPart } from "../../rooms/part.ts";
 import type { Room } from "../../rooms/room.ts";
 import type { SensorIndexPart } from "../../sensor-index/part.ts";
@@ -18,26 +12,24 @@ import { Attendees } from "./attendees.ts";
 import { Participants, type ParticipantsContext } from "./participants.ts";
 import { RunningSessions } from "./running-sessions.ts";
 import { SessionEffects } from "./session-effects.ts";
-import { Sessions } from "./sessions.ts";
+import { Sessions, type SessionsContext } from "./sessions.ts";
 
 interface Dependencies {
 	readonly cluster: ClusterPart;
 	readonly database: DatabasePart;
-	readonly history: HistoryPart;
-	readonly quotas: QuotasPart;
 	readonly recordings: RecordingsPart;
 	readonly rooms: RoomsPart;
 	readonly sensorIndex: SensorIndexPart;
 	readonly sensors: SensorsPart;
 	readonly accounts: Pick<ParticipantsContext, "guests" | "users"> & {
-		readonly renamed: PracticeSensorsContext["renamed"];
 		readonly roles: { identityOf(id: string): Identity };
 	};
+	readonly closeReceipt: SessionsContext["closeReceipt"];
 }
 
 /** Guided sessions: recordings in a room, with named phases. */
 export function sessionsPart({ clock, log, parts, retries }: Base, dependencies: Dependencies) {
-	const { accounts, cluster, database, history, quotas, sensorIndex, rooms, sensors } = dependencies;
+	const { accounts, closeReceipt, cluster, database, sensorIndex, rooms, sensors } = dependencies;
 	const { guests, roles, users } = accounts;
 	const { ownership, registry } = sensorIndex;
 	const { annotations, live, store } = rooms;
@@ -52,44 +44,13 @@ export function sessionsPart({ clock, log, parts, retries }: Base, dependencies:
 		);
 	const participants = new Participants({ guests, ownership, registry, store, users });
 	const shared = { clock, participants, recordable, recordings, rows: recordings.rows, store };
-	const receipts = new PracticeReceipts(database.ref);
 	const attendees = new Attendees(database.ref);
-	const sessions = new Sessions({ ...shared, attendees, ownership, receipts, phones: rooms.phones });
+	const sessions = new Sessions({ ...shared, attendees, closeReceipt, ownership, phones: rooms.phones });
 	const effects = new SessionEffects({ ...shared, annotations, identityOf, live, log });
 	const running = new RunningSessions({ clock, effects, isLeader: cluster.isLeader, recordings, retries });
-	const inbox = new PracticeInbox({
-		clock,
-		database: database.ref,
-		phones: rooms.phones,
-		practice: rooms.practice,
-		receipts,
-		recordings,
-		sessions,
-		sensors: new PracticeSensors({
-			idResolver: sensorIndex.idResolver,
-			listed: sensors.removals,
-			log,
-			newId: () => uuidV7(clock.now()),
-			ownership,
-			quotas: quotas.quotas,
-			removals: history.removals,
-			renamed: accounts.renamed,
-			stage: (id) => history.stage(cluster.peers.stamp(id)),
-		}),
-		sharing: rooms.sharing,
-		store,
-	});
 	return parts.make(
-		{
-			workers: [worker("RunningSessions", () => running)],
-			caches: {
-				received_practice: async (ids) => {
-					for (const id of ids)
-						await sensors.removals.reload((await recordings.rows.find(id))?.sensors ?? []);
-				},
-			},
-		},
-		{ attendees, inbox, participants, running, sessions },
+		{ workers: [worker("RunningSessions", () => running)] },
+		{ attendees, participants, running, sessions },
 	);
 }
 

@@ -7,7 +7,7 @@ import { may, mayKnowName, readableRanges } from "../../../policy/may.ts";
 import type { RoomStore } from "../../rooms/room-store.ts";
 import type { Ownership } from "../../sensor-index/ownership.ts";
 import type { Registry } from "../../sensor-index/registry.ts";
-import type { SensorRecord } from "../../sensors/live/sensor-record.ts";
+import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 import type { SessionRow } from "../tables.ts";
 
 /** Dependencies of {@link Participants}. */

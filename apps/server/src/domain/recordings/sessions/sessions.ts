@@ -12,11 +12,10 @@ import type { Clock } from "@sensocto/supervision";
 import { type RawBuilder, sql } from "kysely";
 import { uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
 import type { Identity } from "../../../policy/identity.ts";
-import type { PracticeReceipts } from "../../practice/inbox/practice-receipts.ts";
-import type { Phones } from "../../practice/phones/phones.ts";
 import type { RoomPerson } from "../../rooms/live/presence.ts";
 import type { Room } from "../../rooms/room.ts";
 import type { RoomStore } from "../../rooms/room-store.ts";
+import type { Phones } from "../../rooms/sharing/practice/phones.ts";
 import type { Ownership } from "../../sensor-index/ownership.ts";
 import {
 	isSession,
@@ -36,7 +35,8 @@ export interface SessionsContext {
 	readonly ownership: Pick<Ownership, "ownedBy">;
 	readonly participants: Participants;
 	readonly phones: Pick<Phones, "takeBack">;
-	readonly receipts: Pick<PracticeReceipts, "close">;
+	/** Keeps a practice that is removed before its upload from arriving. */
+	readonly closeReceipt: (id: string, roomId: string) => Promise<void>;
 	readonly recordings: Pick<Recordings, "allows">;
 	readonly rows: RecordingRows;
 	readonly store: Pick<RoomStore, "practiceRoomsOf">;
@@ -218,10 +218,10 @@ export class Sessions {
 
 	/** Deletes a session but not its samples. Hosts lose those of a practice. @throws SensoctoError `session_not_found` */
 	async remove(roomId: string, id: string): Promise<void> {
-		const { phones, receipts, rows } = this.#context;
+		const { closeReceipt, phones, rows } = this.#context;
 		const row = sessionInRoom(await rows.find(id), roomId, id);
 		if (row.kind === "practice") {
-			await receipts.close(row.id, row.room_id);
+			await closeReceipt(row.id, row.room_id);
 			await phones.takeBack(row);
 		}
 		await rows.remove(id);

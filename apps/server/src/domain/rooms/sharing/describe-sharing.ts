@@ -5,7 +5,7 @@ import { isGuestId } from "../../../policy/identity.ts";
 import type { Visibility } from "../../../policy/resources.ts";
 import type { RoomResource } from "../../../policy/rooms.ts";
 import { effectiveTerms, needsConsent, type Terms } from "../../../policy/sharing.ts";
-import { hasOpenStop, stopsOf } from "../../practice/phones/stops.ts";
+import { hasOpenStop, stopsOf } from "./practice/stops.ts";
 
 /** A room in which a sensor is shared. */
 interface DescribedRoom {

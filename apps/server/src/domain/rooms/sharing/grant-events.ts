@@ -1,13 +1,6 @@
 import { type RoomAudience, SensoctoError } from "@sensocto/protocol";
 import { isActive, type Sharing, type Stop } from "../../../policy/grants.ts";
 import { NO_CONSENT, type Terms, withinShown } from "../../../policy/sharing.ts";
-import { endStop, hasOpenStop, startStop, stopsOf, withEarlierStop } from "../../practice/phones/stops.ts";
-import {
-	type Upload,
-	type Withheld,
-	withoutPractice,
-	withPractice,
-} from "../../practice/phones/upload-grants.ts";
 import {
 	comeBack,
 	divideAt,
@@ -18,6 +11,8 @@ import {
 	withTerms,
 } from "./grant-changes.ts";
 import type { Moment } from "./moment.ts";
+import { endStop, hasOpenStop, startStop, stopsOf, withEarlierStop } from "./practice/stops.ts";
+import { type Upload, type Withheld, withoutPractice, withPractice } from "./practice/upload-grants.ts";
 
 /** How much of a sensor's history a room can read. */
 export type SharedHistory = "all" | "since_added";

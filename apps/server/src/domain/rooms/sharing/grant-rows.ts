@@ -5,8 +5,8 @@ import type { Schema } from "../../../infrastructure/database/schema.ts";
 import { onlyUuids, UUID } from "../../../infrastructure/database/uuid-v7.ts";
 import type { Sharing } from "../../../policy/grants.ts";
 import { isGuestId } from "../../../policy/identity.ts";
-import type { StoredPractice } from "../../practice/practice-events.ts";
 import type { RoomEvent } from "../room.ts";
+import type { StoredPractice } from "./practice/practice-events.ts";
 
 /** SQLSTATE `deadlock_detected`. */
 const DEADLOCK = "40P01";

@@ -4,16 +4,16 @@ import type { Kysely } from "kysely";
 import type { Schema } from "../../../infrastructure/database/schema.ts";
 import type { Retries } from "../../../infrastructure/retries.ts";
 import { type Grant, isActive, type Sharing } from "../../../policy/grants.ts";
-import { afterPracticeEvent } from "../../practice/practice-events.ts";
 import type { OwnerChange } from "../../sensor-index/owner-rows.ts";
 import type { ChangeWithGrants, Ownership } from "../../sensor-index/ownership.ts";
-import type { SensorRecord } from "../../sensors/live/sensor-record.ts";
+import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 import type { Room, RoomEvent } from "../room.ts";
 import type { RoomStore } from "../room-store.ts";
 import { changePublic, followClock, settle } from "./grant-changes.ts";
 import { afterEvent, type GrantEvent } from "./grant-events.ts";
 import type { GrantRows, SensorTransaction } from "./grant-rows.ts";
 import { type Moment, type MomentContext, momentOf } from "./moment.ts";
+import { afterPracticeEvent } from "./practice/practice-events.ts";
 import type { PracticeStep, SensorStep, SharingStep, VisibilityStep } from "./sharing-step.ts";
 
 /** Maximum number of sensors per room. */

@@ -2,7 +2,7 @@ import type { Clock } from "@sensocto/supervision";
 import type { ReadableRange } from "../../../policy/grants.ts";
 import type { SensorStore } from "../../../storage/history/sensor-store.ts";
 import type { Registry } from "../../sensor-index/registry.ts";
-import type { SensorRecord } from "../../sensors/live/sensor-record.ts";
+import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 
 /** Tolerance for samples that are dated slightly ahead of the clock, in ms. */
 const CLOCK_TOLERANCE_MS = 2_000;

@@ -4,13 +4,9 @@ import { actorOf, type Identity, pairingOf, personOf } from "../../../policy/ide
 import { may, mayConsent } from "../../../policy/may.ts";
 import { needsConsent, termsOf, withinShown } from "../../../policy/sharing.ts";
 import { IMPORTER } from "../../../storage/history/staging/staged-samples.ts";
-import type { Phones } from "../../practice/phones/phones.ts";
-import type { Upload } from "../../practice/phones/upload-grants.ts";
-import type { PracticeEvent } from "../../practice/practice-events.ts";
-import type { PracticeSharing } from "../../practice/practice-sharing.ts";
 import type { Ownership } from "../../sensor-index/ownership.ts";
 import type { Registry } from "../../sensor-index/registry.ts";
-import type { SensorRecord } from "../../sensors/live/sensor-record.ts";
+import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 import type { Memberships } from "../memberships.ts";
 import type { Room } from "../room.ts";
 import type { RoomRows } from "../room-rows.ts";
@@ -18,6 +14,10 @@ import type { RoomStore } from "../room-store.ts";
 import { newSharing } from "./grant-changes.ts";
 import type { CommonEvent, Consent, GrantEvent } from "./grant-events.ts";
 import type { GrantStore } from "./grant-store.ts";
+import type { Phones } from "./practice/phones.ts";
+import type { PracticeEvent } from "./practice/practice-events.ts";
+import type { PracticeSharing } from "./practice/practice-sharing.ts";
+import type { Upload } from "./practice/upload-grants.ts";
 import type { SensorStep, SharingStep } from "./sharing-step.ts";
 
 /** An owner's changes to how a sensor is shared with a room. */

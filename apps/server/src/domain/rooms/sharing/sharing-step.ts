@@ -1,6 +1,6 @@
-import type { PracticeEvent } from "../../practice/practice-events.ts";
 import type { OwnerChange } from "../../sensor-index/owner-rows.ts";
 import type { GrantEvent } from "./grant-events.ts";
+import type { PracticeEvent } from "./practice/practice-events.ts";
 
 /** Events of a sensor in one room. */
 export interface SensorStep {

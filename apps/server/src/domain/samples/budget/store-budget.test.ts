@@ -3,7 +3,7 @@ import { Supervisor } from "@sensocto/supervision";
 import { FakeClock } from "@sensocto/testkit";
 import { beforeEach, describe, expect, it } from "vitest";
 import { Wires } from "../../../bio/wires.ts";
-import type { SensorRecord } from "../../sensors/live/sensor-record.ts";
+import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 import { AttributeStore } from "../attribute-store.ts";
 import { ByteLedger } from "./byte-ledger.ts";
 import { StoreBudget } from "./store-budget.ts";

@@ -1,6 +1,6 @@
 import type { Attribute } from "../../samples/attribute.ts";
 import type { AttributeStore } from "../../samples/attribute-store.ts";
-import type { SensorRecord } from "../live/sensor-record.ts";
+import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 import { isSourceState, isWatched } from "./feature-streams.ts";
 import { FollowedAttribute, type StreamListener } from "./followed-attribute.ts";
 

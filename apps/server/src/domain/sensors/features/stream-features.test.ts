@@ -7,8 +7,8 @@ import type { NoveltyDetector } from "../../../bio/novelty-detector.ts";
 import type { Attribute, AttributeMeta, Sample } from "../../samples/attribute.ts";
 import { AttributeStore } from "../../samples/attribute-store.ts";
 import { Registry } from "../../sensor-index/registry.ts";
+import { SensorRecord } from "../../sensor-index/sensor-record.ts";
 import type { Sensor } from "../live/sensor.ts";
-import { SensorRecord } from "../live/sensor-record.ts";
 import { StreamFeatures } from "./stream-features.ts";
 
 const META: AttributeMeta = {

@@ -3,8 +3,8 @@ import type { NoveltyDetector } from "../../../bio/novelty-detector.ts";
 import { everyWhile } from "../../../infrastructure/idle-timers.ts";
 import type { AttributeStore } from "../../samples/attribute-store.ts";
 import type { Registry } from "../../sensor-index/registry.ts";
+import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 import type { Sources } from "../../sensor-index/sources.ts";
-import type { SensorRecord } from "../live/sensor-record.ts";
 import { FollowedSensor } from "./followed-sensor.ts";
 
 /** Dependencies of {@link StreamFeatures}. */

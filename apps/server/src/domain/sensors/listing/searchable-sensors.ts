@@ -5,7 +5,7 @@ import type { Searchable, SearchResult } from "../../search/searchable.ts";
 import type { Ownership } from "../../sensor-index/ownership.ts";
 import type { Registry } from "../../sensor-index/registry.ts";
 import type { SensorAudience } from "../../sensor-index/sensor-audience.ts";
-import type { SensorRecord } from "../live/sensor-record.ts";
+import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 
 /** A signal that matches the search terms. */
 export interface FoundSignal {

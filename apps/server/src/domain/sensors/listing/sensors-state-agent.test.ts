@@ -6,7 +6,7 @@ import { ALL_HISTORY } from "../../../policy/may.ts";
 import { VisibleSensors } from "../../../policy/visible-sensors.ts";
 import { AttentionTable } from "../../attention/attention-table.ts";
 import { Registry } from "../../sensor-index/registry.ts";
-import { SensorRecord } from "../live/sensor-record.ts";
+import { SensorRecord } from "../../sensor-index/sensor-record.ts";
 import { type DirectoryListener, SensorsStateAgent } from "./sensors-state-agent.ts";
 
 /** A listener that maintains a sensor list from the updates it receives. */

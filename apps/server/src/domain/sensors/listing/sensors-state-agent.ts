@@ -13,8 +13,8 @@ import { everyWhile } from "../../../infrastructure/idle-timers.ts";
 import type { SignalAccess, VisibleSensors } from "../../../policy/visible-sensors.ts";
 import type { AttentionTable } from "../../attention/attention-table.ts";
 import type { Registry } from "../../sensor-index/registry.ts";
+import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 import { visibleRecords } from "../../sensor-index/visible-records.ts";
-import type { SensorRecord } from "../live/sensor-record.ts";
 import { joinChunks, jsonChunks } from "./json-chunks.ts";
 import { summarise, withListedSignals } from "./summarise.ts";
 

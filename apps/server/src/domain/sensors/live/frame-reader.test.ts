@@ -1,7 +1,7 @@
 import { type AttributeSummary, LIMITS } from "@sensocto/protocol";
 import { describe, expect, it } from "vitest";
+import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 import { at, liveSensors, TestDevice } from "../testing/live-sensors.ts";
-import type { SensorRecord } from "./sensor-record.ts";
 
 /** Creates a sensor that ingests payloads of one attribute, each in a separate frame. */
 async function sensor(past: Partial<AttributeSummary>[] = []) {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
+import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 import { at, liveSensors, TestDevice } from "../testing/live-sensors.ts";
 import { asScanned, type ScannedColumns, scannedMeasurements } from "./scanned-columns.ts";
-import type { SensorRecord } from "./sensor-record.ts";
 
 describe("decoded columns", () => {
 	it("stores columns like the equivalent rows, for known and unknown attributes", async () => {

@@ -1,8 +1,8 @@
 import type { BackpressureConfig } from "@sensocto/protocol";
+import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 import type { SensorChangeKind } from "../listing/sensors-state-agent.ts";
 import type { ConfigPusherContext, Pace } from "../pacing/config-pusher.ts";
 import type { SensorHistory } from "./sensor-history.ts";
-import type { SensorRecord } from "./sensor-record.ts";
 
 /** Dependencies of {@link SensorDevices}, shared by all sensors. */
 export interface SensorDevicesContext {

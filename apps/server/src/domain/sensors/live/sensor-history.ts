@@ -1,6 +1,6 @@
 import type { HeldRows } from "../../../storage/history/write/held-rows.ts";
 import type { Attribute, Sample } from "../../samples/attribute.ts";
-import type { SensorRecord } from "./sensor-record.ts";
+import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 
 /** Persistent storage for a sensor's samples, implemented by the storage layer. */
 export interface SensorHistory {

@@ -1,8 +1,8 @@
 import { LIMITS, readAttributeMetadata } from "@sensocto/protocol";
 import { describe, expect, it } from "vitest";
 import type { LoadReading } from "../../../bio/wires.ts";
+import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 import { at, GRACE_MS, liveSensors, TestDevice } from "../testing/live-sensors.ts";
-import type { SensorRecord } from "./sensor-record.ts";
 
 const CALM: LoadReading = {
 	at: 0,

@@ -3,14 +3,18 @@ import type { Clock, Release, Scope, Worker } from "@sensocto/supervision";
 import { runInSlices, type Sliced } from "../../../infrastructure/time-slice.ts";
 import type { AttributeStore } from "../../samples/attribute-store.ts";
 import { type Frame, type SampleClock, SERVER_CLOCK } from "../../samples/times/sample-clock.ts";
+import type { DeviceLink, SensorRecord } from "../../sensor-index/sensor-record.ts";
 import { ConfigPusher, type Pace } from "../pacing/config-pusher.ts";
 import type { ReadSample } from "./frame-reader.ts";
 import { type FrameOptions, PendingFrame, type SampleRefusal } from "./pending-frame.ts";
 import { ScannedBatch } from "./scanned-batch.ts";
 import type { ScannedColumns } from "./scanned-columns.ts";
 import { SensorDevices, type SensorDevicesContext } from "./sensor-devices.ts";
-import type { DeviceLink, SensorRecord } from "./sensor-record.ts";
 import { SensorSignals, type SensorSignalsContext } from "./sensor-signals.ts";
+
+declare module "../../sensor-index/sensor-record.ts" {
+	interface RunningSensor extends Sensor {}
+}
 
 /** Dependencies of {@link Sensor}. */
 export interface SensorContext extends SensorDevicesContext, SensorSignalsContext {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import type { Allocation, LoadReading } from "../../../bio/wires.ts";
+import { KNOWN_SENSORS } from "../../sensor-index/known-sensors.ts";
+import { type SensorIdentity, SensorRecord } from "../../sensor-index/sensor-record.ts";
 import { summarise } from "../listing/summarise.ts";
-import { KNOWN_SENSORS } from "../recall/known-sensors.ts";
 import { at, GRACE_MS, liveSensors, TestDevice } from "../testing/live-sensors.ts";
-import { type SensorIdentity, SensorRecord } from "./sensor-record.ts";
 
 const IDENTITY: SensorIdentity = {
 	name: "s",

@@ -19,7 +19,7 @@ import { streamOf } from "../../attention/streams-demand.ts";
 import { boundedBy } from "../../attention/viewer-cap.ts";
 import type { Attribute } from "../../samples/attribute.ts";
 import type { Registry } from "../../sensor-index/registry.ts";
-import type { SensorRecord } from "../live/sensor-record.ts";
+import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 import { CONFIG_TTL_MS, type Pace } from "./config-pusher.ts";
 import { PauseRelief } from "./pause-relief.ts";
 

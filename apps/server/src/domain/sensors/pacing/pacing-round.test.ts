@@ -1,7 +1,7 @@
 import { type Scope, Supervisor } from "@sensocto/supervision";
 import { FakeClock } from "@sensocto/testkit";
 import { describe, expect, it } from "vitest";
-import type { SensorRecord } from "../live/sensor-record.ts";
+import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 import { PacingRound } from "./pacing-round.ts";
 
 /** Creates a round over test sensors and counts the notifications of each. */

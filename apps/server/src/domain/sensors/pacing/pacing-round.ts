@@ -1,5 +1,5 @@
 import type { Release, Scope } from "@sensocto/supervision";
-import type { SensorRecord } from "../live/sensor-record.ts";
+import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 
 /** Sensors per batch, which takes well under a millisecond. */
 const BATCH_SIZE = 500;

@@ -1,5 +1,5 @@
 import type { LoadReading } from "../../../bio/wires.ts";
-import type { SensorRecord } from "../live/sensor-record.ts";
+import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 
 /** Total traffic that is too small to be worth pausing, in samples per second. */
 const NEGLIGIBLE_RATE = 5_000;

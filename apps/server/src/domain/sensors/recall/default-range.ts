@@ -1,5 +1,5 @@
 import { HOUR_MS } from "@sensocto/protocol";
-import type { SensorRecord } from "../live/sensor-record.ts";
+import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 
 /** Length of the range if a request has no start, in ms. */
 const DEFAULT_SPAN_MS = HOUR_MS;

@@ -4,7 +4,7 @@ import type { HistoryResponse } from "../../../storage/history/read/history-read
 import type { Attribute } from "../../samples/attribute.ts";
 import { AttributeStore } from "../../samples/attribute-store.ts";
 import { Registry } from "../../sensor-index/registry.ts";
-import { SensorRecord } from "../live/sensor-record.ts";
+import { SensorRecord } from "../../sensor-index/sensor-record.ts";
 import { HistoryRecall } from "./history-recall.ts";
 
 const START = 1_700_000_000_000 - (1_700_000_000_000 % 60_000);

@@ -11,7 +11,7 @@ import { shortFloat } from "../../delivery/codecs/wire-number.ts";
 import { type Attribute, storageKind } from "../../samples/attribute.ts";
 import type { Summary, SummaryTier } from "../../samples/summary-tier.ts";
 import type { Registry } from "../../sensor-index/registry.ts";
-import type { SensorRecord } from "../live/sensor-record.ts";
+import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 
 /** A time range without samples that is longer than this many typical intervals is a gap, as in the stored history. */
 const GAP_INTERVALS = 3;

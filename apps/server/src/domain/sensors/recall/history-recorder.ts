@@ -5,8 +5,8 @@ import type { RunEnd } from "../../../storage/history/write/run-ends.ts";
 import type { SensorHandle } from "../../../storage/history/write/sensor-handle.ts";
 import { type Attribute, type Sample, storageKind, strideOf } from "../../samples/attribute.ts";
 import type { Ownership } from "../../sensor-index/ownership.ts";
+import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 import type { SensorHistory } from "../live/sensor-history.ts";
-import type { SensorRecord } from "../live/sensor-record.ts";
 
 /** Rates that differ by less than this fraction are treated as equal. */
 const SAME_RATE = 0.2;

@@ -1,11 +1,11 @@
 import type { Identity } from "../../../policy/identity.ts";
 import { may } from "../../../policy/may.ts";
 import type { SensorNames, SensorStore } from "../../../storage/history/sensor-store.ts";
+import { KNOWN_SENSORS } from "../../sensor-index/known-sensors.ts";
 import type { Ownership } from "../../sensor-index/ownership.ts";
 import type { Registry } from "../../sensor-index/registry.ts";
 import type { SensorAudience } from "../../sensor-index/sensor-audience.ts";
-import type { SensorRecord } from "../live/sensor-record.ts";
-import { KNOWN_SENSORS } from "./known-sensors.ts";
+import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 
 /** Dependencies of {@link OlderSensors}. */
 export interface OlderSensorsContext {

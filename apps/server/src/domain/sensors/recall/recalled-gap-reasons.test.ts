@@ -6,7 +6,7 @@ import { RunningHistory } from "../../../storage/history/testing/running-history
 import type { RepoReplicatorPool } from "../../../storage/history/write/repo-replicator-pool.ts";
 import { AttributeStore } from "../../samples/attribute-store.ts";
 import { Registry } from "../../sensor-index/registry.ts";
-import { SensorRecord } from "../live/sensor-record.ts";
+import { SensorRecord } from "../../sensor-index/sensor-record.ts";
 import { HistoryRecall } from "./history-recall.ts";
 import { HistoryRecorder } from "./history-recorder.ts";
 

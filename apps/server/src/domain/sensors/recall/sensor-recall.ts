@@ -1,9 +1,9 @@
 import type { Scope } from "@sensocto/supervision";
 import type { Retries } from "../../../infrastructure/retries.ts";
 import type { SensorStore, StoredSensor } from "../../../storage/history/sensor-store.ts";
+import { toSummary, withStoredAttributes } from "../../sensor-index/known-sensors.ts";
 import type { Registry } from "../../sensor-index/registry.ts";
-import type { SensorRecord } from "../live/sensor-record.ts";
-import { toSummary, withStoredAttributes } from "./known-sensors.ts";
+import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 
 /** Maximum number of queued sensors. The stored state of further sensors is not loaded. */
 export const RECALLS_WAITING = 10_000;

@@ -10,14 +10,19 @@ import type { RemovalRange } from "../../../storage/history/removal/move-samples
 import type { Removal, RemovalRequest, Removals } from "../../../storage/history/removal/removals.ts";
 import type { SensorStore, StoredSensor } from "../../../storage/history/sensor-store.ts";
 import type { DisplaySettingsStore } from "../../sensor-index/display-settings.ts";
+import {
+	identityOf,
+	registerStored,
+	toSummary,
+	withStoredAttributes,
+} from "../../sensor-index/known-sensors.ts";
 import type { Registry } from "../../sensor-index/registry.ts";
+import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 import type { Sources } from "../../sensor-index/sources.ts";
 import type { SensorsStateAgent } from "../listing/sensors-state-agent.ts";
 import { summariseAsStored } from "../listing/summarise.ts";
 import type { SensorHistory } from "../live/sensor-history.ts";
-import type { SensorRecord } from "../live/sensor-record.ts";
 import type { Sensors } from "../live/sensors.ts";
-import { identityOf, registerStored, toSummary, withStoredAttributes } from "../recall/known-sensors.ts";
 
 /** The range that covers all of a sensor's data. */
 const ALL = { attributeId: null, fromMs: 0, toMs: FOR_EVER } as const;

@@ -6,7 +6,7 @@ import type { HistoryQuery, HistoryResponse } from "../../../storage/history/rea
 import type { Attribute } from "../../samples/attribute.ts";
 import { AttributeStore } from "../../samples/attribute-store.ts";
 import { Registry } from "../../sensor-index/registry.ts";
-import { SensorRecord } from "../../sensors/live/sensor-record.ts";
+import { SensorRecord } from "../../sensor-index/sensor-record.ts";
 import { SyncComputer } from "../sync-computer.ts";
 import { SynchronyWatches } from "../synchrony-watches.ts";
 

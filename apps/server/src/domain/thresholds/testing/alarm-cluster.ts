@@ -8,8 +8,8 @@ import { PermanentFailure } from "../../../infrastructure/outbound/permanent-fai
 import type { HistoryQuery } from "../../../storage/history/read/history-reader.ts";
 import { DeviceClock } from "../../samples/times/device-clock.ts";
 import type { Registry } from "../../sensor-index/registry.ts";
+import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 import { summariseAsStored } from "../../sensors/listing/summarise.ts";
-import type { SensorRecord } from "../../sensors/live/sensor-record.ts";
 import { at, liveSensors, TestDevice } from "../../sensors/testing/live-sensors.ts";
 import { AlarmNotices } from "../alarm-notices.ts";
 import { AlarmSender } from "../alarm-sender.ts";

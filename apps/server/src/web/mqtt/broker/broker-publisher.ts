@@ -1,7 +1,7 @@
 import { DEFAULT_OVERDUE_MS } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { VIEWER_BACKLOG_BYTES } from "../../../domain/delivery/topics/delivery-class.ts";
-import type { SensorRecord } from "../../../domain/sensors/live/sensor-record.ts";
+import type { SensorRecord } from "../../../domain/sensor-index/sensor-record.ts";
 import type { LiveBatch, LiveValues, Selector, Subscriber } from "../../live-values/live-values.ts";
 import { matchesFilter } from "../topic-filter.ts";
 import { publishBytes, selectorOf, valueTopic } from "../value-topics.ts";

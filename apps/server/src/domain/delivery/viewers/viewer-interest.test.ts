@@ -1,8 +1,8 @@
 import { hashLease, type Lease, type LeaseKind, LIMITS } from "@sensocto/protocol";
 import { FakeClock } from "@sensocto/testkit";
 import { describe, expect, it } from "vitest";
-import { AttentionTable } from "./attention-table.ts";
-import { TAIL_MS } from "./tails.ts";
+import { AttentionTable } from "../../attention/attention-table.ts";
+import { TAIL_MS } from "../../attention/tails.ts";
 import { ViewerInterest } from "./viewer-interest.ts";
 
 const S = "AA:BB:CC:DD:EE:FF";

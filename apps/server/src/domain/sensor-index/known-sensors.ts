@@ -6,11 +6,11 @@ import {
 	type SensorSummary,
 	typeOfAttribute,
 } from "@sensocto/protocol";
-import type { SensorStore, StoredAttribute, StoredSensor } from "../../../storage/history/sensor-store.ts";
-import type { DisplaySettingsStore } from "../../sensor-index/display-settings.ts";
-import type { Registry } from "../../sensor-index/registry.ts";
-import { summarise } from "../listing/summarise.ts";
-import { type LastSummary, type SensorIdentity, SensorRecord } from "../live/sensor-record.ts";
+import type { SensorStore, StoredAttribute, StoredSensor } from "../../storage/history/sensor-store.ts";
+import { summarise } from "../sensors/listing/summarise.ts";
+import type { DisplaySettingsStore } from "./display-settings.ts";
+import type { Registry } from "./registry.ts";
+import { type LastSummary, type SensorIdentity, SensorRecord } from "./sensor-record.ts";
 
 /** Maximum number of offline sensors in lists. The most recently seen are retained. */
 export const KNOWN_SENSORS = 10_000;

@@ -2,18 +2,18 @@ import { isDeepStrictEqual } from "node:util";
 import { SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { sql } from "kysely";
-import type { DatabaseRef } from "../../infrastructure/database/database.ts";
-import type { UpgradeGate } from "../../infrastructure/database/upgrade-gate.ts";
-import type { PracticeGrant } from "../../policy/rooms.ts";
-import type { RoomRows } from "../rooms/room-rows.ts";
-import type { RoomStore } from "../rooms/room-store.ts";
-import type { GrantEvent } from "../rooms/sharing/grant-events.ts";
-import type { GrantStore } from "../rooms/sharing/grant-store.ts";
-import type { SharingStep } from "../rooms/sharing/sharing-step.ts";
-import type { Phones } from "./phones/phones.ts";
-import { hasOpenStop, stopsOf } from "./phones/stops.ts";
+import type { DatabaseRef } from "../../../../infrastructure/database/database.ts";
+import type { UpgradeGate } from "../../../../infrastructure/database/upgrade-gate.ts";
+import type { PracticeGrant } from "../../../../policy/rooms.ts";
+import type { RoomRows } from "../../room-rows.ts";
+import type { RoomStore } from "../../room-store.ts";
+import type { GrantEvent } from "../grant-events.ts";
+import type { GrantStore } from "../grant-store.ts";
+import type { SharingStep } from "../sharing-step.ts";
+import type { Phones } from "./phones.ts";
 import { afterPracticeEvent, type PracticeEvent } from "./practice-events.ts";
 import { subtractPeriods } from "./practice-pauses.ts";
+import { hasOpenStop, stopsOf } from "./stops.ts";
 
 /** Dependencies of {@link PracticeSharing}. */
 export interface PracticeSharingContext {

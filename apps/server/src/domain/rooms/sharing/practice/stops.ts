@@ -1,4 +1,4 @@
-import type { Sharing, Stop } from "../../../policy/grants.ts";
+import type { Sharing, Stop } from "../../../../policy/grants.ts";
 
 /** Maximum number of stops per sensor. Beyond it, the oldest one covers all earlier times. */
 const MAX_STOPS = 200;

@@ -1,8 +1,8 @@
 import type { RoomView } from "@sensocto/protocol";
-import { mergeRanges, type ReadableRange, type Stop, subtractRanges } from "../../policy/grants.ts";
-import type { PracticeGrant } from "../../policy/rooms.ts";
-import type { Room } from "../rooms/room.ts";
-import { hasOpenStop } from "./phones/stops.ts";
+import { mergeRanges, type ReadableRange, type Stop, subtractRanges } from "../../../../policy/grants.ts";
+import type { PracticeGrant } from "../../../../policy/rooms.ts";
+import type { Room } from "../../room.ts";
+import { hasOpenStop } from "./stops.ts";
 
 /** Returns the sensors of a person's phones that share no new practice. */
 export function stoppedPhones(practiceRooms: readonly Room[]): NonNullable<RoomView["stopped_phones"]> {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { summarise } from "../listing/summarise.ts";
-import { at, liveSensors, TestDevice } from "../testing/live-sensors.ts";
+import { summarise } from "../sensors/listing/summarise.ts";
+import { at, liveSensors, TestDevice } from "../sensors/testing/live-sensors.ts";
 
 /** Creates a connection with the given join and last-message times. */
 const connection = (joinedAt: number, lastFrameAt: number) =>

@@ -1,13 +1,13 @@
 import { type Lease, LIMITS } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
-import type { VisibleSensors } from "../../policy/visible-sensors.ts";
-import { WATCHED, type WatchLevel } from "../delivery/topics/delivery-class.ts";
-import { KIND, type Kinds } from "./attention-kind.ts";
-import type { AttentionTable } from "./attention-table.ts";
-import { DECLARED, type HeldLease, HeldLeases, SUBSCRIBED } from "./held-leases.ts";
-import { TAIL_MS, TAILS_PER_VIEWER } from "./tails.ts";
-import type { WheelTimer } from "./timer-wheel.ts";
-import { capped, type ViewerCap } from "./viewer-cap.ts";
+import type { VisibleSensors } from "../../../policy/visible-sensors.ts";
+import { KIND, type Kinds } from "../../attention/attention-kind.ts";
+import type { AttentionTable } from "../../attention/attention-table.ts";
+import { DECLARED, type HeldLease, HeldLeases, SUBSCRIBED } from "../../attention/held-leases.ts";
+import { TAIL_MS, TAILS_PER_VIEWER } from "../../attention/tails.ts";
+import type { WheelTimer } from "../../attention/timer-wheel.ts";
+import { capped, type ViewerCap } from "../../attention/viewer-cap.ts";
+import { WATCHED, type WatchLevel } from "../topics/delivery-class.ts";
 
 /** Inactivity after which a viewer's leases lapse, in ms. Heartbeats are sent every 20 s. */
 const LEASE_TTL_MS = 45_000;

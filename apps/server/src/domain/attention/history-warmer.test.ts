@@ -1,8 +1,8 @@
 import { FakeClock } from "@sensocto/testkit";
 import { describe, expect, it } from "vitest";
-import type { HistoryQuery } from "../../../storage/history/read/history-reader.ts";
-import { Registry } from "../../sensor-index/registry.ts";
-import { SensorRecord } from "../live/sensor-record.ts";
+import type { HistoryQuery } from "../../storage/history/read/history-reader.ts";
+import { Registry } from "../sensor-index/registry.ts";
+import { SensorRecord } from "../sensor-index/sensor-record.ts";
 import { HistoryWarmer } from "./history-warmer.ts";
 
 function start() {

@@ -8,19 +8,19 @@ import {
 	screenColumn,
 } from "@sensocto/protocol";
 import type { Clock, Ref } from "@sensocto/supervision";
-import type { Identity } from "../../policy/identity.ts";
-import type { VisibleSensors } from "../../policy/visible-sensors.ts";
-import type { LogRead } from "../../storage/audit/audit-log.ts";
-import type { Encoding } from "../delivery/codecs/stream-codec.ts";
-import type { LensRouter } from "../delivery/lens-router.ts";
-import type { StreamTopic } from "../delivery/topics/stream-topic.ts";
-import type { TopicTable } from "../delivery/topics/topic-table.ts";
-import { Viewer, type ViewerSink } from "../delivery/viewers/viewer.ts";
-import type { Registry } from "../sensor-index/registry.ts";
-import type { SensorRecord } from "../sensors/live/sensor-record.ts";
-import type { AttentionTable } from "./attention-table.ts";
-import { ALL_ATTRIBUTES } from "./sensor-interest.ts";
-import { ViewerCondition } from "./viewer-cap.ts";
+import type { Identity } from "../../../policy/identity.ts";
+import type { VisibleSensors } from "../../../policy/visible-sensors.ts";
+import type { LogRead } from "../../../storage/audit/audit-log.ts";
+import type { AttentionTable } from "../../attention/attention-table.ts";
+import { ALL_ATTRIBUTES } from "../../attention/sensor-interest.ts";
+import { ViewerCondition } from "../../attention/viewer-cap.ts";
+import type { Registry } from "../../sensor-index/registry.ts";
+import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
+import type { Encoding } from "../codecs/stream-codec.ts";
+import type { LensRouter } from "../lens-router.ts";
+import type { StreamTopic } from "../topics/stream-topic.ts";
+import type { TopicTable } from "../topics/topic-table.ts";
+import { Viewer, type ViewerSink } from "./viewer.ts";
 import { ViewerInterest } from "./viewer-interest.ts";
 
 /** Dependencies of {@link Viewing}. */

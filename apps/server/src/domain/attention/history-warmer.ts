@@ -1,9 +1,9 @@
 import { HOUR_MS } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
-import type { SeedWarmer } from "../../../bio/predictive-load-balancer.ts";
-import type { HistoryQuery } from "../../../storage/history/read/history-reader.ts";
-import type { Registry } from "../../sensor-index/registry.ts";
-import type { SensorRecord } from "../live/sensor-record.ts";
+import type { SeedWarmer } from "../../bio/predictive-load-balancer.ts";
+import type { HistoryQuery } from "../../storage/history/read/history-reader.ts";
+import type { Registry } from "../sensor-index/registry.ts";
+import type { SensorRecord } from "../sensor-index/sensor-record.ts";
 
 /** Dependencies of {@link HistoryWarmer}. */
 export interface HistoryWarmerContext {

@@ -1,9 +1,9 @@
-import { type Sharing, UNLIMITED } from "../../policy/grants.ts";
-import type { PracticeGrant } from "../../policy/rooms.ts";
-import { NO_CONSENT } from "../../policy/sharing.ts";
-import { newSharing, settle } from "../rooms/sharing/grant-changes.ts";
-import { afterEvent, type CommonEvent } from "../rooms/sharing/grant-events.ts";
-import type { Moment } from "../rooms/sharing/moment.ts";
+import { type Sharing, UNLIMITED } from "../../../../policy/grants.ts";
+import type { PracticeGrant } from "../../../../policy/rooms.ts";
+import { NO_CONSENT } from "../../../../policy/sharing.ts";
+import { newSharing, settle } from "../grant-changes.ts";
+import { afterEvent, type CommonEvent } from "../grant-events.ts";
+import type { Moment } from "../moment.ts";
 import { gapsOf, subtractPeriods } from "./practice-pauses.ts";
 
 type Grants = readonly PracticeGrant[];

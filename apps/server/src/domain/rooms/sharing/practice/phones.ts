@@ -1,18 +1,17 @@
 import { roomSensorId, UPLOADS_SUFFIX } from "@sensocto/protocol";
-import type { Sharing, Stop } from "../../../policy/grants.ts";
-import type { Visibility } from "../../../policy/resources.ts";
-import { termsOf } from "../../../policy/sharing.ts";
-import type { SessionRow } from "../../recordings/tables.ts";
-import type { Room } from "../../rooms/room.ts";
-import type { RoomStore } from "../../rooms/room-store.ts";
-import { newSharing } from "../../rooms/sharing/grant-changes.ts";
-import type { GrantEvent, PhoneAction } from "../../rooms/sharing/grant-events.ts";
-import type { GrantStore } from "../../rooms/sharing/grant-store.ts";
-import type { SharingStep } from "../../rooms/sharing/sharing-step.ts";
-import type { Ownership } from "../../sensor-index/ownership.ts";
-import type { Registry } from "../../sensor-index/registry.ts";
-import { plainId } from "../../sensor-index/sensor-id-resolver.ts";
-import type { SensorRecord } from "../../sensors/live/sensor-record.ts";
+import type { Sharing, Stop } from "../../../../policy/grants.ts";
+import type { Visibility } from "../../../../policy/resources.ts";
+import { termsOf } from "../../../../policy/sharing.ts";
+import type { Ownership } from "../../../sensor-index/ownership.ts";
+import type { Registry } from "../../../sensor-index/registry.ts";
+import { plainId } from "../../../sensor-index/sensor-id-resolver.ts";
+import type { SensorRecord } from "../../../sensor-index/sensor-record.ts";
+import type { Room } from "../../room.ts";
+import type { RoomStore } from "../../room-store.ts";
+import { newSharing } from "../grant-changes.ts";
+import type { GrantEvent, PhoneAction } from "../grant-events.ts";
+import type { GrantStore } from "../grant-store.ts";
+import type { SharingStep } from "../sharing-step.ts";
 import { hasOpenStop, stopsOf } from "./stops.ts";
 import type { Upload } from "./upload-grants.ts";
 
@@ -27,6 +26,14 @@ interface Entry {
 	readonly room: Room;
 	readonly sensorId: string;
 	readonly sharing: Sharing;
+}
+
+/** The columns of a session that identify its samples. */
+interface PracticeSession {
+	readonly sensors: readonly string[];
+	readonly clock_offsets: Readonly<Record<string, number>>;
+	readonly from_at: Date;
+	readonly to_at: Date | null;
 }
 
 /** Dependencies of {@link Phones}. */
@@ -152,7 +159,7 @@ export class Phones {
 	}
 
 	/** Takes the samples of a practice from the hosts, in every sensor that has them. */
-	takeBack({ clock_offsets, from_at, sensors, to_at }: SessionRow): Promise<void> {
+	takeBack({ clock_offsets, from_at, sensors, to_at }: PracticeSession): Promise<void> {
 		const from = from_at.getTime();
 		const until = to_at?.getTime() ?? Infinity;
 		const copies = sensors.flatMap((id) => this.copiesOf(id));

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { isStoppedDuring } from "../../../policy/grants.ts";
-import { newSharing } from "../../rooms/sharing/grant-changes.ts";
-import { afterEvent } from "../../rooms/sharing/grant-events.ts";
-import { phoneStops } from "../practice-pauses.ts";
+import { isStoppedDuring } from "../../../../policy/grants.ts";
+import { newSharing } from "../grant-changes.ts";
+import { afterEvent } from "../grant-events.ts";
+import { phoneStops } from "./practice-pauses.ts";
 
 const FIRST = newSharing("ann", { live: "hosts", history: "hosts", isStored: true }, true);
 

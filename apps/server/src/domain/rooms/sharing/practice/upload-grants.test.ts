@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { coveredBy } from "../../../policy/grants.ts";
-import { followShift } from "../../../policy/shifted-grants.ts";
+import { coveredBy } from "../../../../policy/grants.ts";
+import { followShift } from "../../../../policy/shifted-grants.ts";
 import { withUpload } from "./upload-grants.ts";
 
 const upload = (from, until, more = {}) => ({

@@ -1,9 +1,8 @@
 import type { BackpressureConfig, SensorRefusal, SensorSummary } from "@sensocto/protocol";
-import type { AttributeStore } from "../../samples/attribute-store.ts";
-import type { DeviceClock } from "../../samples/times/device-clock.ts";
-import type { DisplaySettings } from "../../sensor-index/display-settings.ts";
+import type { AttributeStore } from "../samples/attribute-store.ts";
+import type { DeviceClock } from "../samples/times/device-clock.ts";
+import type { DisplaySettings } from "./display-settings.ts";
 import type { LastRequest } from "./last-request.ts";
-import type { Sensor } from "./sensor.ts";
 
 /** A sensor's identity, as reported by its device. */
 export interface SensorIdentity {
@@ -48,6 +47,10 @@ export interface DeviceLink {
 	readonly joinedAt?: number;
 	readonly lastFrameAt?: number;
 }
+
+/** The process of a sensor. This folder only holds it; `sensors` adds its members by declaration merging. */
+// biome-ignore lint/suspicious/noEmptyInterface: filled by declaration merging
+export interface RunningSensor {}
 
 /** The other node that owns a sensor. */
 export interface RemoteOwner {
@@ -95,7 +98,7 @@ export class SensorRecord {
 	readonly devices = new Set<DeviceLink>();
 	/** Set while another node owns the sensor. In that case `store` is null or a mirror of the owner's samples. */
 	remote: RemoteOwner | null = null;
-	sensor: Sensor | null = null;
+	sensor: RunningSensor | null = null;
 	store: AttributeStore | null = null;
 	status: "online" | "disconnected" | "offline" = "offline";
 	/**

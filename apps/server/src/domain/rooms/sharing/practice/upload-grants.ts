@@ -8,10 +8,10 @@ import {
 	rangeOf,
 	type Sharing,
 	subtractRanges,
-} from "../../../policy/grants.ts";
-import { MAX_RECORDINGS } from "../../recordings/recording-rows.ts";
-import { interrupt } from "../../rooms/sharing/grant-changes.ts";
-import type { Moment } from "../../rooms/sharing/moment.ts";
+} from "../../../../policy/grants.ts";
+import { MAX_RECORDINGS } from "../../../quotas/max-recordings.ts";
+import { interrupt } from "../grant-changes.ts";
+import type { Moment } from "../moment.ts";
 
 /** A practice that reaches the server after its end. Times are server times in ms. */
 export interface Upload {
