@@ -1,14 +1,25 @@
 import { Ref } from "@sensocto/supervision";
+import type { MirrorsPart } from "../domain/mirrors/part.ts";
+import type { RoomsPart } from "../domain/rooms/part.ts";
+import type { SensorIndexPart } from "../domain/sensor-index/part.ts";
+import type { SensorsPart } from "../domain/sensors/part.ts";
+import type { ClusterPart } from "../infrastructure/cluster/part.ts";
 import { uuidV7 } from "../infrastructure/database/uuid-v7.ts";
 import { type Base, worker } from "../part.ts";
-import type { WebParts } from "../web/web-parts.ts";
+import type { HistoryPart } from "../storage/history/part.ts";
+import type { DevicesPart } from "../web/devices/part.ts";
 import { Originals } from "./originals.ts";
 import { Replays } from "./replays.ts";
 
-type Dependencies = Pick<
-	WebParts,
-	"cluster" | "devices" | "history" | "mirrors" | "rooms" | "sensorIndex" | "sensors"
->;
+interface Dependencies {
+	readonly cluster: ClusterPart;
+	readonly devices: DevicesPart;
+	readonly history: HistoryPart;
+	readonly mirrors: MirrorsPart;
+	readonly rooms: RoomsPart;
+	readonly sensorIndex: SensorIndexPart;
+	readonly sensors: SensorsPart;
+}
 
 /** Replays recordings and imported sensors as live data. */
 export function replaysPart(

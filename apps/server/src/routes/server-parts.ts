@@ -1,50 +1,107 @@
 import type { TreeNode } from "@sensocto/supervision";
+import type { accountsPart } from "../accounts/part.ts";
+import type { bioPart } from "../bio/part.ts";
 import type { alertsPart } from "../domain/alerts/part.ts";
 import type { analysisPart } from "../domain/analysis/part.ts";
+import type { attentionPart } from "../domain/attention/part.ts";
+import type { callsPart } from "../domain/calls/part.ts";
+import type { connectorsPart } from "../domain/connectors/part.ts";
+import type { deliveryPart } from "../domain/delivery/part.ts";
 import type { exportsPart } from "../domain/exports/part.ts";
 import type { importsPart } from "../domain/imports/part.ts";
+import type { loadPart } from "../domain/load/part.ts";
+import type { mirrorsPart } from "../domain/mirrors/part.ts";
 import type { practicePart } from "../domain/practice/part.ts";
 import type { privacyPart } from "../domain/privacy/part.ts";
+import type { quotasPart } from "../domain/quotas/part.ts";
+import type { recordingsPart } from "../domain/recordings/part.ts";
+import type { sessionsPart } from "../domain/recordings/sessions/part.ts";
 import type { repairsPart } from "../domain/repairs/part.ts";
 import type { reportsPart } from "../domain/reports/part.ts";
+import type { roomsPart } from "../domain/rooms/part.ts";
 import type { roomSensorTypesPart } from "../domain/rooms/sensor-types/part.ts";
 import type { searchPart } from "../domain/search/part.ts";
+import type { sensorIndexPart } from "../domain/sensor-index/part.ts";
 import type { sensorLinksPart } from "../domain/sensors/links/part.ts";
+import type { sensorsPart } from "../domain/sensors/part.ts";
 import type { thresholdsPart } from "../domain/thresholds/part.ts";
+import type { clusterPart } from "../infrastructure/cluster/part.ts";
+import type { databasePart } from "../infrastructure/database/part.ts";
+import type { mailPart } from "../infrastructure/mail/part.ts";
+import type { telemetryPart } from "../infrastructure/telemetry/part.ts";
 import type { replaysPart } from "../replays/part.ts";
 import type { simulatorPart } from "../simulator/part.ts";
+import type { auditPart } from "../storage/audit/part.ts";
 import type { backupPart } from "../storage/backup/part.ts";
+import type { blobsPart } from "../storage/blobs/part.ts";
+import type { documentsPart } from "../storage/documents/part.ts";
+import type { historyPart } from "../storage/history/part.ts";
+import type { irohPart } from "../storage/iroh/part.ts";
 import type { adminPart } from "../web/admin/part.ts";
+import type { devicesPart } from "../web/devices/part.ts";
+import type { httpPart } from "../web/http/part.ts";
 import type { httpDataPart } from "../web/http-data/part.ts";
+import type { liveValuesPart } from "../web/live-values/part.ts";
+import type { payloadsPart } from "../web/payloads/part.ts";
 import type { CodeGuard } from "../web/rooms/code-guard.ts";
 import type { roomEndpointsPart } from "../web/rooms/part.ts";
-import type { WebParts } from "../web/web-parts.ts";
+import type { sharePart } from "../web/share/part.ts";
+import type { socketsPart } from "../web/socket/part.ts";
 
 /** The parts that routes call. Routes are the last layer, so they may use any of them. */
-export interface ServerParts extends WebParts {
+export interface ServerParts {
+	/** Limits the guessing of room codes, across all routes that accept one. */
+	/** Returns the live supervision tree. */
+	/** Returns whether the server is shutting down. */
+	readonly accounts: ReturnType<typeof accountsPart>;
 	readonly admin: ReturnType<typeof adminPart>;
 	readonly alerts: ReturnType<typeof alertsPart>;
 	readonly analysis: ReturnType<typeof analysisPart>;
+	readonly attention: ReturnType<typeof attentionPart>;
+	readonly audit: ReturnType<typeof auditPart>;
 	readonly backup: ReturnType<typeof backupPart>;
+	readonly bio: ReturnType<typeof bioPart>;
+	readonly blobs: ReturnType<typeof blobsPart>;
+	readonly calls: ReturnType<typeof callsPart>;
+	readonly cluster: ReturnType<typeof clusterPart>;
+	readonly codeGuard: CodeGuard;
+	readonly connectors: ReturnType<typeof connectorsPart>;
+	readonly crashWorker: (id: string) => void;
+	readonly database: ReturnType<typeof databasePart>;
+	readonly delivery: ReturnType<typeof deliveryPart>;
+	readonly devices: ReturnType<typeof devicesPart>;
+	readonly documents: ReturnType<typeof documentsPart>;
 	readonly exports: ReturnType<typeof exportsPart>;
+	readonly history: ReturnType<typeof historyPart>;
+	readonly http: ReturnType<typeof httpPart>;
 	readonly httpData: ReturnType<typeof httpDataPart>;
 	readonly imports: ReturnType<typeof importsPart>;
+	readonly iroh: ReturnType<typeof irohPart>;
+	readonly isDraining: () => boolean;
+	readonly liveValues: ReturnType<typeof liveValuesPart>;
+	readonly load: ReturnType<typeof loadPart>;
+	readonly mail: ReturnType<typeof mailPart>;
+	readonly mirrors: ReturnType<typeof mirrorsPart>;
+	readonly payloads: ReturnType<typeof payloadsPart>;
 	readonly practice: ReturnType<typeof practicePart>;
 	readonly privacy: ReturnType<typeof privacyPart>;
+	readonly quotas: ReturnType<typeof quotasPart>;
+	readonly recordings: ReturnType<typeof recordingsPart>;
 	readonly repairs: ReturnType<typeof repairsPart>;
 	readonly replays: ReturnType<typeof replaysPart>;
 	readonly reports: ReturnType<typeof reportsPart>;
 	readonly roomEndpoints: ReturnType<typeof roomEndpointsPart>;
 	readonly roomSensorTypes: ReturnType<typeof roomSensorTypesPart>;
+	readonly rooms: ReturnType<typeof roomsPart>;
 	readonly search: ReturnType<typeof searchPart>;
+	readonly sensorIndex: ReturnType<typeof sensorIndexPart>;
 	readonly sensorLinks: ReturnType<typeof sensorLinksPart>;
+	readonly sensors: ReturnType<typeof sensorsPart>;
+	readonly sessions: ReturnType<typeof sessionsPart>;
+	readonly share: ReturnType<typeof sharePart>;
 	readonly simulator: ReturnType<typeof simulatorPart>;
+	readonly sockets: ReturnType<typeof socketsPart>;
+	readonly telemetry: ReturnType<typeof telemetryPart>;
 	readonly thresholds: ReturnType<typeof thresholdsPart>;
-	/** Limits the guessing of room codes, across all routes that accept one. */
-	readonly codeGuard: CodeGuard;
-	/** Returns whether the server is shutting down. */
-	readonly isDraining: () => boolean;
-	/** Returns the live supervision tree. */
 	readonly tree: () => TreeNode;
-	readonly crashWorker: (id: string) => void;
 }

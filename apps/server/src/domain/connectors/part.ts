@@ -35,3 +35,5 @@ export function connectorsPart(
 		{ connectors },
 	);
 }
+
+export type ConnectorsPart = ReturnType<typeof connectorsPart>;

@@ -1,11 +1,17 @@
+import type { AccountsPart } from "../../accounts/part.ts";
 import { RecentNames } from "../../accounts/recent-names.ts";
+import type { CallsPart } from "../../domain/calls/part.ts";
+import type { RoomsPart } from "../../domain/rooms/part.ts";
 import type { Base } from "../../part.ts";
 import { personOf } from "../../policy/identity.ts";
 import type { ChannelSocket, JoinOutcome } from "../socket/channels/channel.ts";
-import type { WebParts } from "../web-parts.ts";
 import { CallChannel, callRefusal } from "./call-channel.ts";
 
-type Dependencies = Pick<WebParts, "accounts" | "calls" | "rooms">;
+interface Dependencies {
+	readonly accounts: AccountsPart;
+	readonly calls: CallsPart;
+	readonly rooms: RoomsPart;
+}
 
 /** The channel `call:<room id>`. */
 export function callEndpointsPart(

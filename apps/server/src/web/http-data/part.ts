@@ -1,9 +1,13 @@
 import { Ref } from "@sensocto/supervision";
+import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
 import { type Base, worker } from "../../part.ts";
-import type { WebParts } from "../web-parts.ts";
+import type { DevicesPart } from "../devices/part.ts";
 import { DataSenders } from "./data-senders.ts";
 
-type Dependencies = Pick<WebParts, "devices" | "sensorIndex">;
+interface Dependencies {
+	readonly devices: DevicesPart;
+	readonly sensorIndex: SensorIndexPart;
+}
 
 /** The ingress endpoint for devices that send data in HTTP requests. */
 export function httpDataPart({ clock, config, parts }: Base, { devices, sensorIndex }: Dependencies) {

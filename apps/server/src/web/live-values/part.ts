@@ -1,9 +1,15 @@
+import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
+import type { SensorsPart } from "../../domain/sensors/part.ts";
 import type { Base } from "../../part.ts";
-import type { WebParts } from "../web-parts.ts";
+import type { HistoryPart } from "../../storage/history/part.ts";
 import { LiveValues, type Subscriber } from "./live-values.ts";
 import type { ValueStream } from "./value-stream.ts";
 
-type Dependencies = Pick<WebParts, "history" | "sensorIndex" | "sensors">;
+interface Dependencies {
+	readonly history: HistoryPart;
+	readonly sensorIndex: SensorIndexPart;
+	readonly sensors: SensorsPart;
+}
 
 /** Live values for clients that do not use the channel protocol: `GET /api/stream`, and the source for MQTT. */
 export function liveValuesPart(
@@ -29,3 +35,5 @@ export function liveValuesPart(
 		{ open: liveValues, streams },
 	);
 }
+
+export type LiveValuesPart = ReturnType<typeof liveValuesPart>;

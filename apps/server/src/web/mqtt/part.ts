@@ -1,17 +1,30 @@
 import type { DashboardMetric } from "@sensocto/protocol";
 import { type ChildSpec, Ref } from "@sensocto/supervision";
+import type { AccountsPart } from "../../accounts/part.ts";
+import type { QuotasPart } from "../../domain/quotas/part.ts";
+import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
+import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
 import { connectionLimits, openFileLimit } from "../../infrastructure/connection-limits.ts";
+import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { type Base, type Upgrades, worker } from "../../part.ts";
 import { type Identity, OPEN } from "../../policy/identity.ts";
-import type { WebParts } from "../web-parts.ts";
+import type { DevicesPart } from "../devices/part.ts";
+import type { LiveValuesPart } from "../live-values/part.ts";
+import type { PayloadsPart } from "../payloads/part.ts";
 import { BrokerClient } from "./broker/broker-client.ts";
 import { installationId } from "./broker/installation-id.ts";
 import { MqttServer } from "./mqtt-server.ts";
 
-type Dependencies = Pick<
-	WebParts,
-	"accounts" | "cluster" | "database" | "devices" | "liveValues" | "payloads" | "quotas" | "sensorIndex"
->;
+interface Dependencies {
+	readonly accounts: AccountsPart;
+	readonly cluster: ClusterPart;
+	readonly database: DatabasePart;
+	readonly devices: DevicesPart;
+	readonly liveValues: LiveValuesPart;
+	readonly payloads: PayloadsPart;
+	readonly quotas: QuotasPart;
+	readonly sensorIndex: SensorIndexPart;
+}
 
 /** MQTT: the endpoint for devices and subscribers, and the client of an existing broker. Both are off by default. */
 export function mqttPart(

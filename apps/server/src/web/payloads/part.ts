@@ -1,8 +1,12 @@
 import type { Scope } from "@sensocto/supervision";
+import type { AccountsPart } from "../../accounts/part.ts";
 import type { ScaleChanges } from "../../domain/repairs/scale-changes.ts";
+import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
+import type { SensorsPart } from "../../domain/sensors/part.ts";
+import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { withTimeout } from "../../infrastructure/or-aborted.ts";
 import { type Base, worker } from "../../part.ts";
-import type { WebParts } from "../web-parts.ts";
+import type { HistoryPart } from "../../storage/history/part.ts";
 import { AnnouncementStore } from "./announcement-store.ts";
 import { Announcements } from "./announcements.ts";
 import { knownAttributes } from "./known-attributes.ts";
@@ -14,8 +18,12 @@ import { senderRecipes } from "./sender-recipes.ts";
 import { SignalScales } from "./signal-scales.ts";
 import { UnrecognisedMessages } from "./unrecognised.ts";
 
-interface Dependencies
-	extends Pick<WebParts, "accounts" | "database" | "history" | "sensorIndex" | "sensors"> {
+interface Dependencies {
+	readonly accounts: AccountsPart;
+	readonly database: DatabasePart;
+	readonly history: HistoryPart;
+	readonly sensorIndex: SensorIndexPart;
+	readonly sensors: SensorsPart;
 	readonly repairs: { readonly scaleChanges: ScaleChanges };
 }
 

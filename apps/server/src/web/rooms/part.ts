@@ -1,23 +1,34 @@
 import { isRecord, SensoctoError } from "@sensocto/protocol";
+import type { AccountsPart } from "../../accounts/part.ts";
 import { RecentNames } from "../../accounts/recent-names.ts";
+import type { SessionsPart } from "../../domain/recordings/sessions/part.ts";
 import { RemoteRooms } from "../../domain/rooms/documents/remote-rooms.ts";
+import type { RoomsPart } from "../../domain/rooms/part.ts";
 import { revokesTickets } from "../../domain/rooms/room.ts";
+import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
+import type { SensorsPart } from "../../domain/sensors/part.ts";
+import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
 import { UUID, uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { type Base, worker } from "../../part.ts";
 import { personOf } from "../../policy/identity.ts";
 import { may, seesEverything } from "../../policy/may.ts";
 import type { DocumentWriter } from "../../storage/documents/document-guard.ts";
+import type { DocumentsPart } from "../../storage/documents/part.ts";
 import type { ChannelSocket, JoinOutcome } from "../socket/channels/channel.ts";
-import type { WebParts } from "../web-parts.ts";
 import { DocumentChannel } from "./document-channel.ts";
 import { LobbyChannel } from "./lobby-channel.ts";
 import { RoomChannel } from "./room-channel.ts";
 import { RoomViews } from "./room-views.ts";
 
-type Dependencies = Pick<
-	WebParts,
-	"accounts" | "cluster" | "documents" | "rooms" | "sensorIndex" | "sensors" | "sessions"
->;
+interface Dependencies {
+	readonly accounts: AccountsPart;
+	readonly cluster: ClusterPart;
+	readonly documents: DocumentsPart;
+	readonly rooms: RoomsPart;
+	readonly sensorIndex: SensorIndexPart;
+	readonly sensors: SensorsPart;
+	readonly sessions: SessionsPart;
+}
 
 /** The channels of rooms, and the views of rooms that clients receive. */
 export function roomEndpointsPart(
