@@ -160,15 +160,12 @@ export class Originals {
  * its stored beats are then replayed.
  */
 function isComputedAgain(
-	{ attribute_id, provenance }: StoredSignal,
+	{ derived_from }: StoredSignal,
 	all: readonly StoredSignal[],
 	speed: number,
 ): boolean {
-	if (provenance !== "derived") return false;
-	const sources = all.filter(
-		(other) => hasDerivation(other.attribute_type) && attribute_id.startsWith(`${other.attribute_id}_`),
-	);
-	const isTooFast = ({ attribute_type, sampling_rate_hz: rateHz }: StoredSignal): boolean =>
-		attribute_type === "ecg" && (rateHz ?? 0) * Math.min(1, speed) > LIVE_ECG_HZ.max;
-	return sources.length > 0 && !sources.some(isTooFast);
+	const source = all.find(({ attribute_id }) => attribute_id === derived_from);
+	if (source === undefined || !hasDerivation(source.attribute_type)) return false;
+	const rateHz = (source.sampling_rate_hz ?? 0) * Math.min(1, speed);
+	return source.attribute_type !== "ecg" || rateHz <= LIVE_ECG_HZ.max;
 }

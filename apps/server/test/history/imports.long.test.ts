@@ -415,6 +415,20 @@ describe("an imported ECG", () => {
 		expect(await valuesOf("calm", "ecg_rr")).toEqual(intervals);
 	});
 
+	it("loses its own derived signals when it is deleted, whatever the leads are called", async () => {
+		const long = "ecg_".padEnd(62, "x");
+		const leads = ["ecg", "ecg_2", long];
+		const rows = calm.map((mv, n) => `${START + 4 * n},${mv},${mv},${mv}`);
+		const signals = JSON.stringify(Object.fromEntries(leads.map((id) => [id, { type: "ecg", unit: "mV" }])));
+		await send({ "leads.csv": `time,${leads}\n${rows.join("\n")}` }, { sensor: "leads", signals });
+		const rates = ["ecg_heartrate", "ecg_2_heartrate", `${long.slice(0, 54)}_heartrate`];
+		const remaining = () => Promise.all(rates.map(async (id) => (await valuesOf("leads", id)).length > 0));
+		await server.request("/api/sensors/leads/samples?attribute=ecg", { method: "DELETE" });
+		expect(await remaining()).toEqual([false, true, true]);
+		await server.request(`/api/sensors/leads/samples?attribute=${long}`, { method: "DELETE" });
+		expect(await remaining()).toEqual([false, true, false]);
+	});
+
 	it("keeps the file's heart rate, and its beats are replayed even at 4 kHz", async () => {
 		const rows = Array.from({ length: 48_000 }, (_, n) => {
 			const [before, after] = [calm[n >> 4]!, calm[(n >> 4) + 1]!];

@@ -24,19 +24,19 @@ export async function deriveBeats(
 	abort: AbortSignal,
 ): Promise<void> {
 	const imported = [...sensor.attributes];
-	const writerOf = (metadata: AttributeMetadata) =>
+	const writerOf = (metadata: AttributeMetadata, ecgId: string) =>
 		imported.some(
 			([id, { described }]) =>
 				id === metadata.attribute_id || described.attributeType === metadata.attribute_type,
 		)
 			? undefined
-			: derivedWriter(staged, sensor, metadata);
+			: derivedWriter(staged, sensor, metadata, ecgId);
 	for (const [id, ecg] of imported) {
 		const rateHz = ecg.meter?.rateHz ?? ecg.described.samplingRateHz ?? 0;
 		if (ecg.described.attributeType !== "ecg" || !WaveformIntervals.supports(rateHz)) continue;
 		const [writeRate, writeInterval] = [
-			writerOf(derivedHeartRate({ id })),
-			writerOf(derivedIntervals({ id })),
+			writerOf(derivedHeartRate({ id }), id),
+			writerOf(derivedIntervals({ id }), id),
 		];
 		if (writeRate === undefined && writeInterval === undefined) continue;
 		let beats = 0;
@@ -62,6 +62,7 @@ function derivedWriter(
 	staged: StagedSamples,
 	sensor: StagedSensor,
 	metadata: AttributeMetadata,
+	derivedFrom: string,
 ): (timeMs: number, value: number) => void {
 	const type = typeOfAttribute(metadata);
 	const described = {
@@ -70,6 +71,7 @@ function derivedWriter(
 		samplingRateHz: metadata.sampling_rate ?? null,
 		displayName: metadata.display_name ?? null,
 		provenance: "derived",
+		derivedFrom,
 		precision: storageKind(type),
 		stride: 1,
 		delivery: type.delivery,

@@ -5,7 +5,7 @@ import type { Peers } from "../../infrastructure/cluster/peers.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { SerialQueue } from "../../infrastructure/serial-queue.ts";
 import { replacedSamples } from "../../storage/history/hours/replaced-samples.ts";
-import type { SelectedSamples } from "../../storage/history/removal/affected-series.ts";
+import type { EditedSamples, SelectedSamples } from "../../storage/history/removal/affected-series.ts";
 import {
 	type Edit,
 	type EditTransaction,
@@ -51,7 +51,7 @@ export interface SampleRepairsContext {
 	readonly scaleChanges: Pick<ScaleChanges, "rescaled" | "undone">;
 	readonly sensors: Pick<
 		SensorRemovals,
-		"find" | "recallLastValues" | "restorable" | "restore" | "samplesChanged"
+		"find" | "recallLastValues" | "restorable" | "restore" | "samplesChanged" | "withDerived"
 	>;
 	readonly sources: Pick<Sources, "deleted" | "restart">;
 }
@@ -90,7 +90,7 @@ export class SampleRepairs {
 	/** Called on every node after a shift or its undo. */
 	readonly shiftListeners = new ListenerSet<[shift: ShiftedSamples]>();
 	/** Called on every node after samples were rescaled or restored, once the sensor's last values are up to date. */
-	readonly valueListeners = new ListenerSet<[changed: SelectedSamples]>();
+	readonly valueListeners = new ListenerSet<[changed: EditedSamples]>();
 	readonly #context: SampleRepairsContext;
 	readonly #queue = new SerialQueue({ tasks: MAX_PENDING, busy: () => new SensoctoError("storage_busy") });
 
@@ -119,7 +119,8 @@ export class SampleRepairs {
 			const removal = await removals.removeValues(request, values);
 			const { attributeId, fromMs, sensorId, toMs } = removal;
 			await this.#announce({ changed: { sensorId, attributeId, fromMs, toMs }, isRemoved: true });
-			sources.deleted({ sensorId, attributeId, fromMs, toMs, offsetMs: record.clockOffsetMs ?? 0, values });
+			const offsetMs = record.clockOffsetMs ?? 0;
+			sources.deleted({ sensorId, attributeId, fromMs, toMs, offsetMs, values, derivedIds: [] });
 			return removal;
 		});
 	}
@@ -237,11 +238,12 @@ export class SampleRepairs {
 	async #follow({ changed, isRemoved, isRestored, shift }: Announcement): Promise<void> {
 		const { sensors, sources } = this.#context;
 		if (shift !== undefined) this.shiftListeners.emit(shift);
+		const edited = await sensors.withDerived(changed);
 		if (isRestored) sources.restart(changed.sensorId);
-		else await sensors.samplesChanged(changed);
+		else await sensors.samplesChanged(edited);
 		if (isRemoved) return;
-		await sensors.recallLastValues(changed);
-		if (shift === undefined) this.valueListeners.emit(changed);
+		await sensors.recallLastValues(edited);
+		if (shift === undefined) this.valueListeners.emit(edited);
 	}
 }
 

@@ -85,9 +85,6 @@ function toRecord(sensor: StoredSensor, order: number): SensorRecord {
 
 function toAttribute(attribute: StoredAttribute): AttributeSummary {
 	const type = typeOfAttribute(named(attribute));
-	const origin = attribute.attributeId.replace(/_[a-z]+$/, "");
-	// The server names a derived attribute after its source attribute. Without such a name, the device derived it.
-	const isComputedHere = attribute.provenance === "derived" && origin !== attribute.attributeId;
 	const rate = attribute.samplingRateHz ?? 1_000 / type.intervalMs;
 	return {
 		attribute_id: attribute.attributeId,
@@ -97,7 +94,7 @@ function toAttribute(attribute: StoredAttribute): AttributeSummary {
 		sampling_rate: rate,
 		interval_ms: Math.round(1_000_000 / rate) / 1_000,
 		provenance: attribute.provenance,
-		derived_from: isComputedHere ? origin : null,
+		derived_from: attribute.derivedFrom,
 		last_value:
 			attribute.last === null
 				? null

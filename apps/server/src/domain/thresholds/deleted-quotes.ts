@@ -1,4 +1,4 @@
-import { REACH_MS, type SelectedSamples } from "../../storage/history/removal/affected-series.ts";
+import { REACH_MS } from "../../storage/history/removal/affected-series.ts";
 import type { ValueRange } from "../../storage/history/removal/move-values.ts";
 import type { Shift } from "../../storage/history/removal/shift-samples.ts";
 import type { DeletedSamples } from "../sensor-index/sources.ts";
@@ -16,8 +16,9 @@ export interface ShiftedSamples extends Shift {
 }
 
 /** Whether an edit may concern a signal, or the one from which it is derived. */
-export function affects({ attributeId }: SelectedSamples, signalId: string): boolean {
-	return attributeId === null || signalId === attributeId || signalId.startsWith(`${attributeId}_`);
+export function affects(edit: Pick<DeletedSamples, "attributeId" | "derivedIds">, signalId: string): boolean {
+	if (edit.attributeId === null || edit.attributeId === signalId) return true;
+	return edit.derivedIds?.includes(signalId) ?? true;
 }
 
 /** Whether a threshold's quoted value is a deleted sample, or may be derived from one. */

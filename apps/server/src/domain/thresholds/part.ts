@@ -149,7 +149,10 @@ export function thresholdsPart(
 		notices.forgetSamples(samples);
 	});
 	imports.sampleListeners.add((sensorId) =>
-		watch.followValues({ sensorId, attributeId: null, fromMs: 0, toMs: FOR_EVER }, clock.now()),
+		watch.followValues(
+			{ sensorId, attributeId: null, derivedIds: [], fromMs: 0, toMs: FOR_EVER },
+			clock.now(),
+		),
 	);
 	return parts.make(
 		{

@@ -3,7 +3,7 @@ import { type AlarmFacts, type AlarmStatus, alarmStatus } from "@sensocto/protoc
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import { everyWhile } from "../../infrastructure/idle-timers.ts";
 import type { Retries } from "../../infrastructure/retries.ts";
-import type { SelectedSamples } from "../../storage/history/removal/affected-series.ts";
+import type { EditedSamples } from "../../storage/history/removal/affected-series.ts";
 import type { AttentionTable } from "../attention/attention-table.ts";
 import type { SensorWatcher } from "../samples/sample-listener.ts";
 import type { Registry } from "../sensor-index/registry.ts";
@@ -223,7 +223,7 @@ export class ThresholdWatch implements Worker {
 	}
 
 	/** Evaluates the thresholds of a sensor whose samples were rescaled, restored or imported, because the newest may be among them. */
-	followValues(changed: SelectedSamples, now: number): void {
+	followValues(changed: EditedSamples, now: number): void {
 		const { isResponsible, thresholds } = this.#context;
 		if (!isResponsible(changed.sensorId)) return;
 		for (const { attributeId, id } of thresholds.ofSensor(changed.sensorId)) {

@@ -3,6 +3,7 @@ import { type Kysely, sql } from "kysely";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { Schema } from "../../infrastructure/database/schema.ts";
 import { type NewestHour, type NewestSample, newestSamples } from "./newest-samples.ts";
+import type { SignalSource } from "./removal/affected-series.ts";
 import type { Provenance } from "./tables.ts";
 import { storable } from "./write/describe-sensors.ts";
 
@@ -14,6 +15,7 @@ export interface StoredAttribute {
 	samplingRateHz: number | null;
 	displayName: string | null;
 	provenance: Provenance;
+	derivedFrom: string | null;
 	delivery: "every" | "latest" | "event";
 	/** 32- or 64-bit floats, or JSON. */
 	precision: 32 | 64 | "json";
@@ -51,6 +53,7 @@ interface DescribedAttribute extends NewestHour {
 	sampling_rate_hz: number | null;
 	display_name: string | null;
 	provenance: Provenance;
+	derived_from: string | null;
 	delivery: StoredAttribute["delivery"];
 	value_kind: "float4" | "float8" | "jsonb";
 	stride: number;
@@ -91,6 +94,17 @@ export class SensorStore {
 		return this.#load((sensors) =>
 			sensors.where("s.provenance", "<>", "derived").where("s.external_id", "in", ids),
 		);
+	}
+
+	/** Returns the source of each of a sensor's attributes, including the withdrawn ones. */
+	sourcesOf(sensorId: string): Promise<SignalSource[]> {
+		return this.#database
+			.get()
+			.kysely.selectFrom("sensor_attributes as a")
+			.innerJoin("sensors as s", "s.id", "a.sensor_id")
+			.select(["a.attribute_id", "a.derived_from"])
+			.where("s.external_id", "=", storable(sensorId))
+			.execute();
 	}
 
 	/** Returns the names of the given sensors whose id or name contains `q`, ordered by id and starting behind `after`. */
@@ -161,7 +175,7 @@ export class SensorStore {
 		const { kysely } = this.#database.get();
 		const { rows } = await sql<DescribedAttribute>`
 			select a.sensor_id, a.series_id, a.attribute_id, a.attribute_type, a.unit, a.sampling_rate_hz, a.display_name,
-				a.provenance, a.delivery, a.value_kind, a.stride, h.hour
+				a.provenance, a.derived_from, a.delivery, a.value_kind, a.stride, h.hour
 			from (
 				select *, row_number() over (partition by sensor_id order by series_id desc) as place
 				from sensor_attributes where sensor_id = any(${sensorRowIds}::uuid[]) and not is_withdrawn
@@ -211,6 +225,7 @@ function toAttribute(row: AttributeRow): StoredAttribute {
 		samplingRateHz: row.sampling_rate_hz,
 		displayName: row.display_name,
 		provenance: row.provenance,
+		derivedFrom: row.derived_from,
 		delivery: row.delivery,
 		precision: row.value_kind === "jsonb" ? "json" : row.value_kind === "float4" ? 32 : 64,
 		stride: row.stride,

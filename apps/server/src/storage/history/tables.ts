@@ -104,6 +104,8 @@ export interface SensorAttributesTable extends Stamped {
 	stride: number;
 	delivery: Generated<"every" | "latest" | "event">;
 	provenance: Provenance;
+	/** The `attribute_id` of a derived attribute's source. If the writer states none, a trigger takes it from the ID. */
+	derived_from: string | null;
 	/** The device has withdrawn the attribute, so lists omit it. */
 	is_withdrawn: Generated<boolean>;
 }

@@ -54,6 +54,7 @@ export class HistoryRecorder implements SensorHistory {
 			samplingRateHz: rateHz(),
 			displayName: meta.displayName,
 			provenance: meta.provenance,
+			derivedFrom: meta.derivedFrom,
 			precision: storageKind(type),
 			stride: strideOf(type),
 			delivery: type.delivery,

@@ -3,6 +3,8 @@ import type { Ref } from "@sensocto/supervision";
 import { KeyedQueue } from "../../../infrastructure/keyed-queue.ts";
 import {
 	affectedRange,
+	derivedIds,
+	type EditedSamples,
 	FOR_EVER,
 	type SelectedSamples,
 } from "../../../storage/history/removal/affected-series.ts";
@@ -36,7 +38,7 @@ export interface SensorRemovalsContext {
 	readonly removals: Removals;
 	readonly sensors: Ref<Sensors>;
 	readonly sources: Pick<Sources, "deleted" | "restart">;
-	readonly stored: Pick<SensorStore, "find">;
+	readonly stored: Pick<SensorStore, "find" | "sourcesOf">;
 }
 
 /**
@@ -85,17 +87,28 @@ export class SensorRemovals {
 		if (isAll && !record.isConnected) return this.removeSensor(record, actorId);
 		const { directory, removals, sources } = this.#context;
 		const selected = { sensorId: record.id, offsetMs: record.clockOffsetMs ?? 0, ...range };
+		const edited = await this.withDerived(selected);
 		// Values that are derived during the removal are stored after it, so they must not depend on the samples either.
 		sources.restart(record.id);
 		const removal = await removals.remove({ ...selected, actorId });
-		forgetValues(record, removal);
-		sources.deleted(selected);
+		forgetValues(record, edited);
+		sources.deleted(edited);
 		directory.get().changed(record, "state");
 		return removal;
 	}
 
+	/** Adds the IDs of the signals that are computed from the selected ones. */
+	async withDerived<Selected extends SelectedSamples>(selected: Selected): Promise<Selected & EditedSamples> {
+		const { registry, stored } = this.#context;
+		const storedSources = await stored.sourcesOf(selected.sensorId);
+		// A guest's signals, and those that have just appeared, may be only in memory.
+		const record = registry.lookup(selected.sensorId);
+		const listed = record === undefined ? [] : summariseAsStored(record, { level: () => "none" }).attributes;
+		return { ...selected, derivedIds: derivedIds(selected.attributeId, [...storedSources, ...listed]) };
+	}
+
 	/** Discards samples from memory after a repair has changed them in storage. */
-	async samplesChanged(changed: SelectedSamples): Promise<void> {
+	async samplesChanged(changed: EditedSamples): Promise<void> {
 		const { directory, registry, sources } = this.#context;
 		const record = registry.lookup(changed.sensorId);
 		if (record === undefined) return;
@@ -106,17 +119,15 @@ export class SensorRemovals {
 	}
 
 	/** Gives each signal its newest stored value, if it has lost its last one in an edit, or the edit has restored a newer one. */
-	async recallLastValues(changed: SelectedSamples): Promise<void> {
+	async recallLastValues(changed: EditedSamples): Promise<void> {
 		const { directory, registry } = this.#context;
 		const [sensor] = await this.stored([changed.sensorId]);
 		const record = registry.lookup(changed.sensorId);
 		if (sensor === undefined || record === undefined) return;
 		const stored = toSummary(sensor);
 		const lastValues = new Map(stored.attributes.map((each) => [each.attribute_id, each.last_value]));
-		const ids = [...lastValues.keys()];
 		const isEdited = (signal: AttributeSummary): boolean =>
-			signal.last_value !== null &&
-			isWithin(signal.last_value.timestamp, affectedRange(changed, signal, ids));
+			signal.last_value !== null && isWithin(signal.last_value.timestamp, affectedRange(changed, signal));
 		// A deleted sensor that has sent again has a new record, which lacks the restored signals.
 		const edited = { ...stored, attributes: stored.attributes.filter(isEdited) };
 		const known = withStoredAttributes(record.lastSummary, edited);
@@ -151,7 +162,7 @@ export class SensorRemovals {
 		try {
 			await sensors.get().remove(record);
 			const removal = await removals.remove({ sensorId: id, actorId, ...ALL, isWhole: true });
-			sources.deleted({ sensorId: id, offsetMs: 0, ...ALL });
+			sources.deleted({ sensorId: id, offsetMs: 0, derivedIds: [], ...ALL });
 			// The sensor's pending writes have been stored by now, so the history writer can discard its state for the
 			// sensor.
 			history.forget(record);
@@ -222,24 +233,22 @@ function isWithin(timestamp: number, range: RemovalRange | undefined): boolean {
 }
 
 /** Discards the deleted values from memory. */
-function forgetValues(record: SensorRecord, removal: SelectedSamples): void {
+function forgetValues(record: SensorRecord, removal: EditedSamples): void {
 	const live = [...(record.store?.values() ?? [])];
 	const known = record.lastSummary?.attributes ?? [];
-	const ids = [...live.map(({ id }) => id), ...known.map(({ attribute_id }) => attribute_id)];
 	// A signal without samples in memory shows its last known value, which may date from an earlier connection.
 	const summary = summariseAsStored(record, { level: () => "none" });
 	const current = summary.attributes;
 	const lastValues = new Map(current.map(({ attribute_id, last_value }) => [attribute_id, last_value]));
-	for (const { id, meta, type } of live) {
-		const signal = { attribute_id: id, attribute_type: type.type, provenance: meta.provenance };
-		const range = affectedRange(removal, signal, ids);
+	for (const { id, type } of live) {
+		const range = affectedRange(removal, { attribute_id: id, attribute_type: type.type });
 		if (range !== undefined) record.sensor?.signals.forgetSamples(id, range.fromMs, range.toMs);
 	}
 	// A signal of the first connection has had its last value only in memory.
 	const knownIds = new Set(known.map(({ attribute_id }) => attribute_id));
 	const added = current.filter(({ attribute_id }) => !knownIds.has(attribute_id));
 	const attributes = [...known, ...added].map((attribute) => {
-		const range = affectedRange(removal, attribute, ids);
+		const range = affectedRange(removal, attribute);
 		if (range === undefined) return attribute;
 		const last = lastValues.get(attribute.attribute_id) ?? null;
 		const isDeleted = last !== null && isWithin(last.timestamp, range);

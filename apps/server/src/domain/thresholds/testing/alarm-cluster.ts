@@ -388,7 +388,14 @@ export class AlarmCluster {
 			attributes: [{ ...attribute, last_value }],
 		};
 		record.lastSeenAt = this.arrivals.at(-1)!;
-		const edited = { sensorId: "tank", attributeId: "level", fromMs: time - 1, toMs: time + 1, offsetMs: 0 };
+		const edited = {
+			sensorId: "tank",
+			attributeId: "level",
+			fromMs: time - 1,
+			toMs: time + 1,
+			offsetMs: 0,
+			derivedIds: [],
+		};
 		for (const { watch } of this.nodes)
 			if (value === null) watch.forgetSamples(edited, this.clock.now());
 			else watch.followValues(edited, this.clock.now());

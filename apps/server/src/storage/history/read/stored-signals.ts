@@ -15,6 +15,7 @@ export interface StoredSignal extends StoredSeries {
 	readonly sensor_name: string;
 	readonly display_name: string | null;
 	readonly provenance: string;
+	readonly derived_from: string | null;
 	readonly source: string | null;
 	/** The owner's corrections of the signal's heartbeats. */
 	readonly corrections: readonly BeatCorrection[];
@@ -48,7 +49,7 @@ export function findSignals(
 	return reader.queryQueued<StoredSignal>(
 		sensorIds,
 		`select ${SERIES_COLUMNS.map((column) => GIVEN[column] ?? `a.${column}`).join(", ")}, a.display_name, a.provenance,
-				s.external_id as sensor_id, s.name as sensor_name, s.source,
+				a.derived_from, s.external_id as sensor_id, s.name as sensor_name, s.source,
 				(select coalesce(json_agg(json_build_object('kind', kind, 'from', from_ms, 'to', to_ms)), '[]')
 					from beat_corrections c
 					where c.sensor_id = s.external_id and c.attribute_id = regexp_replace(a.attribute_id, '_rr$', '')) as corrections

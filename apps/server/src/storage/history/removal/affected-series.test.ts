@@ -1,14 +1,22 @@
 import { expect, it } from "vitest";
-import { affectedRange } from "./affected-series.ts";
+import { derivedIds } from "./affected-series.ts";
 
-const DERIVED = ["pulse", "pulse_interval", "pulse_interval_breathing"];
+const signals = (sources: Record<string, string | null>) =>
+	Object.entries(sources).map(([attribute_id, derived_from]) => ({ attribute_id, derived_from }));
+
+const SIGNALS = signals({
+	ppg_rr_breathing: "ppg_rr",
+	ppg_rr: "ppg",
+	ppg: null,
+	ppg_2: null,
+	ppg_2_rr: "ppg_2",
+});
 
 it.each([
-	["pulse", ["pulse"]],
-	["pulse_interval", ["pulse_interval", "pulse_interval_breathing"]],
-])("deleting a fingertip's %s affects %j", (attributeId, expected) => {
-	const selected = { sensorId: "phone", attributeId, fromMs: 0, toMs: 1 };
-	const isAffected = (id: string) =>
-		affectedRange(selected, { attribute_id: id, attribute_type: "numeric", provenance: "derived" }, DERIVED);
-	expect(DERIVED.filter(isAffected)).toEqual(expected);
+	["ppg", ["ppg_rr", "ppg_rr_breathing"]],
+	["ppg_2", ["ppg_2_rr"]],
+	["ppg_rr_breathing", []],
+	[null, ["ppg_rr_breathing", "ppg_rr", "ppg_2_rr"]],
+])("finds the signals that are derived from %s", (attributeId, expected) => {
+	expect(derivedIds(attributeId, SIGNALS)).toEqual(expected);
 });

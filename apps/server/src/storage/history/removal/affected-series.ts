@@ -29,33 +29,42 @@ export const FOR_EVER = Date.UTC(9999, 11, 31);
 
 const later = (timeMs: number, byMs: number): number => Math.min(FOR_EVER, Math.ceil(timeMs + byMs));
 
+/** A signal, and the one from which it is computed. */
+export interface SignalSource {
+	readonly attribute_id: string;
+	readonly derived_from: string | null;
+}
+
+/** Selected samples, with the result of {@link derivedIds} for them. */
+export interface EditedSamples extends SelectedSamples {
+	readonly derivedIds: readonly string[];
+}
+
 interface Signal {
 	readonly attribute_id: string;
 	readonly attribute_type: string;
-	readonly provenance: string;
 }
 
 /**
- * Returns the times that a signal loses with the selected samples of its sensor, or undefined if it loses none.
+ * Returns the IDs of the signals that are computed from an attribute, directly or through others.
  *
- * @param attributeIds All attributes of the sensor.
+ * @param attributeId Null for all attributes.
  */
-export function affectedRange(
-	{ attributeId, fromMs, toMs }: SelectedSamples,
-	signal: Signal,
-	attributeIds: readonly string[],
-): RemovalRange | undefined {
-	const sources = attributeId === null ? attributeIds : [attributeId];
-	const isDerived =
-		signal.provenance === "derived" && sources.some((id) => namesSource(signal.attribute_id, id));
-	if (isDerived) return { fromMs, toMs: later(toMs, SHORT_REACH_MS[signal.attribute_type] ?? REACH_MS) };
-	return attributeId === null || attributeId === signal.attribute_id ? { fromMs, toMs } : undefined;
+export function derivedIds(attributeId: string | null, signals: readonly SignalSource[]): string[] {
+	const derived = signals.filter(({ derived_from }) => derived_from !== null);
+	if (attributeId === null) return derived.map(({ attribute_id }) => attribute_id);
+	const bySource = Map.groupBy(derived, ({ derived_from }) => derived_from);
+	const reached = new Set([attributeId]);
+	for (const id of reached) for (const { attribute_id } of bySource.get(id) ?? []) reached.add(attribute_id);
+	return [...reached].slice(1);
 }
 
-/** The id of a derived attribute starts with that of its source. A phone's intervals are not derived from its `pulse`. */
-function namesSource(derivedId: string, sourceId: string): boolean {
-	if (sourceId === "pulse" && derivedId.startsWith("pulse_interval")) return false;
-	return derivedId.startsWith(`${sourceId}_`);
+/** Returns the times that a signal loses with the selected samples of its sensor, or undefined if it loses none. */
+export function affectedRange(edited: EditedSamples, signal: Signal): RemovalRange | undefined {
+	const { attributeId, fromMs, toMs } = edited;
+	if (edited.derivedIds.includes(signal.attribute_id))
+		return { fromMs, toMs: later(toMs, SHORT_REACH_MS[signal.attribute_type] ?? REACH_MS) };
+	return attributeId === null || attributeId === signal.attribute_id ? { fromMs, toMs } : undefined;
 }
 
 /** Returns the selected samples and all stored values that were computed from them, by series id. */
@@ -64,15 +73,15 @@ export async function affectedSeries(
 	selected: SelectedSamples,
 ): Promise<Map<number, RemovalRange[]>> {
 	const { fromMs, offsetMs = 0, sensorId, toMs } = selected;
-	const { rows: signals } = await client.query<Signal & { series_id: number }>(
-		`select a.series_id, a.attribute_id, a.attribute_type, a.provenance
+	const { rows: signals } = await client.query<Signal & SignalSource & { series_id: number }>(
+		`select a.series_id, a.attribute_id, a.attribute_type, a.derived_from
 		from sensor_attributes a join sensors s on s.id = a.sensor_id where s.external_id = $1 order by a.series_id`,
 		[sensorId],
 	);
-	const attributeIds = signals.map(({ attribute_id }) => attribute_id);
+	const edited = { ...selected, derivedIds: derivedIds(selected.attributeId, signals) };
 	const affected = new Map<number, RemovalRange[]>();
 	for (const signal of signals) {
-		const range = affectedRange(selected, signal, attributeIds);
+		const range = affectedRange(edited, signal);
 		if (range !== undefined) affected.set(signal.series_id, [range]);
 	}
 	if (!signals.some((each) => affected.has(each.series_id) && SOURCE_TYPES.includes(each.attribute_type)))

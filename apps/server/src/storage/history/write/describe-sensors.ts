@@ -171,6 +171,7 @@ async function upsertAttributes(
 			byKey.set(`${rowId} ${d.attributeId}`, [
 				...[newId(), rowId, storable(d.attributeId), ...fields, shown, kind, d.stride],
 				...[d.delivery ?? "latest", d.provenance, isPersisted, sensor.withdrawn.has(d.attributeId)],
+				d.derivedFrom ? storable(d.derivedFrom) : null,
 			]);
 		}
 	const series = new Map<string, Map<string, number>>();
@@ -178,11 +179,11 @@ async function upsertAttributes(
 	const records = [...byKey.values()];
 	const columns = Array.from({ length: records[0]!.length }, (_, index) => records.map((row) => row[index]));
 	const given = `unnest($1::uuid[], $2::uuid[], $3::text[], $4::text[], $5::text[], $6::float8[], $7::text[],
-		$8::text[], $9::int[], $10::text[], $11::text[], $12::bool[], $13::bool[]) with ordinality as n (id, sensor_id,
-		attribute_id, attribute_type, unit, sampling_rate_hz, display_name, value_kind, stride, delivery, provenance, is_kept,
-		is_withdrawn, position)`;
+		$8::text[], $9::int[], $10::text[], $11::text[], $12::bool[], $13::bool[], $14::text[]) with ordinality as n (id,
+		sensor_id, attribute_id, attribute_type, unit, sampling_rate_hz, display_name, value_kind, stride, delivery,
+		provenance, is_kept, is_withdrawn, derived_from, position)`;
 	const metadataColumns = `(attribute_type, unit, sampling_rate_hz, display_name, value_kind, stride, delivery, provenance,
-		is_withdrawn)`;
+		is_withdrawn, derived_from)`;
 	const names = metadataColumns.slice(1, -1).split(/,\s+/);
 	const of = (table: string) => names.map((name) => `${table}.${name}`).join(", ");
 	await client.query(

@@ -29,6 +29,8 @@ export interface SeriesDescriptor {
 	samplingRateHz: number | null;
 	displayName?: string | null | undefined;
 	provenance: Provenance;
+	/** The attribute from which the server computes this one. */
+	derivedFrom?: string | null | undefined;
 	/** 32- or 64-bit floats, or JSON. */
 	precision: 32 | 64 | "json";
 	/** Numbers per sample. */
