@@ -48,7 +48,7 @@ export async function openedSensors(seed: number, isOn: boolean): Promise<Openin
 			if (level === "none") unwatchedHz += 1_000 / unwatchedMs / DAY_MINUTES;
 			if (level === before) continue;
 			const viewers = level === "none" ? 0 : 1;
-			send({ at: rig.clock.now(), sensorId: id, level, before, viewers, weight: viewers, focusedBy: 0 });
+			send({ at: rig.clock.now(), sensorId: id, level, before, viewers, weight: viewers });
 			if (before !== "none") continue;
 			openings++;
 			ageMs += unwatchedMs / 2;

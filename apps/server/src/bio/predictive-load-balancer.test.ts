@@ -1,6 +1,6 @@
 import type { AttentionLevel } from "@sensocto/protocol";
 import { SeededRng } from "@sensocto/testkit";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { PredictiveLoadBalancer, type PresentInterest } from "./predictive-load-balancer.ts";
 import { BioRig } from "./testing/bio-rig.ts";
 import { learnedWeek } from "./testing/learned-week.ts";
@@ -54,7 +54,7 @@ async function until(hour: number, minute = 0): Promise<void> {
 	await rig.clock.advance(midnight + (hour * 60 + minute) * MINUTE_MS - rig.clock.now());
 }
 
-function interest(sensorId: string, level: AttentionLevel, focusedBy = 0): void {
+function interest(sensorId: string, level: AttentionLevel): void {
 	const attentive = level === "none" ? 0 : 1;
 	const wire = rig.wires.interest.produce("AttentionTracker");
 	wire.send({
@@ -64,7 +64,6 @@ function interest(sensorId: string, level: AttentionLevel, focusedBy = 0): void 
 		before: "none",
 		weight: 10 * attentive,
 		viewers: attentive,
-		focusedBy,
 	});
 	wire.end();
 }
@@ -107,20 +106,11 @@ describe("PredictiveLoadBalancer", () => {
 	});
 
 	it("crashes without affecting the producer of attention changes", async () => {
-		const at = rig.clock.now();
-		rig.states.stored.set(
-			"CoAccess",
-			new Map([
-				["a", JSON.stringify([at, 10, [["clinic", 9]]])],
-				["x", JSON.stringify([at, 40, []])],
-			]),
-		);
-		learn("clinic");
 		await start();
-		warm = () => {
+		vi.spyOn(rig.modes, "of").mockImplementationOnce(() => {
 			throw new Error("a bug");
-		};
-		interest("a", "high", 1);
+		});
+		interest("a", "high");
 		expect(rig.crashes).toHaveLength(1);
 		await rig.clock.advance(1_000);
 		expect(rig.wires.interest.consumers).toEqual([NAME]);
@@ -259,32 +249,6 @@ describe("PredictiveLoadBalancer", () => {
 		sent.length = 0;
 		await rig.clock.advance(MINUTE_MS);
 		expect(sent.map(({ sensorId }) => sensorId)).toContain("clinic");
-	});
-
-	it("preloads the two likeliest next sensors, unless they are being viewed or were just preloaded", async () => {
-		await start();
-		const visit = async (...ids: string[]): Promise<void> => {
-			for (const id of ids) {
-				interest(id, "high", 7);
-				interest(id, "none");
-				await rig.clock.advance(10_000);
-			}
-			await rig.clock.advance(2 * MINUTE_MS);
-		};
-		for (let n = 0; n < 7; n++) {
-			await visit("a", "b", "c", "d");
-			for (let i = 0; i < 4; i++) await visit(`x${n}${i}`);
-		}
-		await rig.clock.advance(15 * MINUTE_MS);
-		warmed.length = 0;
-		await visit("a");
-		expect(warmed.sort()).toEqual(["b", "c"]);
-		await visit("a");
-		expect(warmed).toHaveLength(2);
-		await rig.clock.advance(11 * MINUTE_MS);
-		interest("b", "medium");
-		await visit("a");
-		expect(warmed).toEqual(["b", "c", "c"]);
 	});
 
 	it("preloads typically viewed sensors once, five minutes before demand rises", async () => {

@@ -3,7 +3,6 @@ import type { Scope, Worker } from "@sensocto/supervision";
 import { type BioContext, decisionRecorder, type RecordDecision } from "./bio-context.ts";
 import type { BioModule } from "./decision-log.ts";
 import { LearnedStates } from "./learned-states.ts";
-import { CoAccess } from "./prediction/co-access.ts";
 import { ForecastBook } from "./prediction/forecast-book.ts";
 import { ForecastGate, type Gate } from "./prediction/forecast-gate.ts";
 import { LocalWeek } from "./prediction/local-week.ts";
@@ -18,18 +17,12 @@ const NAME = "PredictiveLoadBalancer";
 /** Subject of the state shared by all sensors. It cannot collide with a sensor id, which is never empty. */
 const NODE = "";
 
-/** Module name under which the co-access statistics are stored. */
-const CO_ACCESS_STATES = "CoAccess";
-
 /** Each sensor is reviewed once per ROUND_TICKS ticks of TICK_MS. */
 const TICK_MS = 5_000;
 const ROUND_TICKS = 12;
 
 /** Ticks between updates of the skill score. */
 const SCORE_TICKS = 120;
-
-/** When a user focuses on a sensor, data is preloaded for this many of the sensors that are typically viewed next. */
-const WARMED_COMPANIONS = 2;
 
 /** Maximum number of sensors preloaded before an expected rise in demand, and the lead time in ms. */
 const RISE = { sensors: 20, beforeMs: 300_000 } as const;
@@ -88,10 +81,9 @@ export class PredictiveLoadBalancer implements Worker {
 	readonly #week: LocalWeek;
 	readonly #skill = new Skill();
 	readonly #sensors: ModelledSensors;
-	readonly #coAccess = new CoAccess();
 	readonly #gate = new ForecastGate();
 	readonly #book: ForecastBook;
-	readonly #states: readonly LearnedStates[];
+	readonly #states: LearnedStates;
 	#send: (forecast: InterestForecast) => void = () => {};
 	#ticks = 0;
 	#gateState: Gate["state"] = "learning";
@@ -136,32 +128,24 @@ export class PredictiveLoadBalancer implements Worker {
 		};
 		wires.day.consumeIn(scope, NAME, day);
 		scope.defer(modes.onChange(scope.bind((module) => this.#modeChanged(module))));
-		for (const states of this.#states) states.start(scope);
+		this.#states.start(scope);
 		this.#catchUp();
 		scope.every(TICK_MS, () => this.#tick());
 	}
 
 	async stop(): Promise<void> {
-		for (const states of this.#states) await states.stop();
+		await this.#states.stop();
 	}
 
 	/** Discards what was learned about a purged sensor. */
 	forget(sensorId: string): void {
 		const sensor = this.#sensors.remove(sensorId);
 		if (sensor !== undefined) this.#book.end(sensor, this.#context.clock.now(), "The sensor was deleted.");
-		this.#coAccess.forget(sensorId);
 	}
 
 	#interest(change: InterestChange): void {
 		if (this.#context.modes.of(NAME) === "off") return;
-		const { at, focusedBy, sensorId } = change;
-		this.#observe(change, at);
-		if (focusedBy === 0) return;
-		this.#coAccess.focus(focusedBy, sensorId, at);
-		for (const companion of this.#coAccess.companions(sensorId, at).slice(0, WARMED_COMPANIONS)) {
-			const sensor = this.#sensors.get(companion.sensorId);
-			if (sensor !== undefined && !this.#gate.heldBack(at)) this.#warm(sensor, at);
-		}
+		this.#observe(change, change.at);
 	}
 
 	#observe(change: Pick<InterestChange, "level" | "sensorId" | "viewers">, at: number): void {
@@ -246,35 +230,25 @@ export class PredictiveLoadBalancer implements Worker {
 		this.#options.warmer.warm(sensor.id);
 	}
 
-	#learnedStates(): LearnedStates[] {
+	#learnedStates(): LearnedStates {
 		const { clock, retries, states } = this.#context;
 		const problem = (reason: string): void => this.#record("learned state", 0, reason);
-		const [sensors, skill, coAccess] = [this.#sensors, this.#skill, this.#coAccess];
-		return [
-			new LearnedStates({
-				states,
-				retries,
-				module: NAME,
-				problem,
-				*collect() {
-					yield [NODE, skill.snapshot()];
-					yield* sensors.snapshots();
-				},
-				restore: (subject, state) => {
-					if (subject === NODE) {
-						skill.restore(state);
-						this.#updateSkill(clock.now());
-					} else sensors.restore(subject, state, clock.now());
-				},
-			}),
-			new LearnedStates({
-				states,
-				retries,
-				module: CO_ACCESS_STATES,
-				problem,
-				collect: () => coAccess.snapshot(clock.now()),
-				restore: (subject, state) => coAccess.restore(subject, state),
-			}),
-		];
+		const [sensors, skill] = [this.#sensors, this.#skill];
+		return new LearnedStates({
+			states,
+			retries,
+			module: NAME,
+			problem,
+			*collect() {
+				yield [NODE, skill.snapshot()];
+				yield* sensors.snapshots();
+			},
+			restore: (subject, state) => {
+				if (subject === NODE) {
+					skill.restore(state);
+					this.#updateSkill(clock.now());
+				} else sensors.restore(subject, state, clock.now());
+			},
+		});
 	}
 }

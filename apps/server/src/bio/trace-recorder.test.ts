@@ -49,7 +49,6 @@ const change = (sensorId: string): InterestChange => ({
 	before: "none",
 	weight: 100,
 	viewers: 1,
-	focusedBy: 7,
 });
 
 let rig: BioRig;

@@ -57,8 +57,6 @@ export interface InterestChange {
 	readonly weight: number;
 	/** Number of viewers that hold a lease on the sensor. */
 	readonly viewers: number;
-	/** Connection serial number of the viewer that has just focused on the sensor, or 0. */
-	readonly focusedBy: number;
 }
 
 /** Weight of a stream by its strongest lease, before scaling by the number of viewers. */

@@ -32,7 +32,7 @@ describe("the AttentionTracker's internal signals", () => {
 		expect(rig.wires.load.consumers).toEqual(["AttentionTracker"]);
 	});
 
-	it("emits each change of level, weight or viewers, with the time and the focusing user", async () => {
+	it("emits each change of level, weight or viewers, with the time", async () => {
 		const viewer = rig.viewer();
 		const other = rig.viewer();
 		viewer.update([lease(S, "view", "hr")], []);
@@ -42,9 +42,9 @@ describe("the AttentionTracker's internal signals", () => {
 		const at = rig.clock.now();
 		const two = 1 + 0.15 * Math.log(2);
 		expect(rig.changes).toEqual([
-			{ at, sensorId: S, level: "medium", before: "none", weight: 10, viewers: 1, focusedBy: 0 },
-			{ at, sensorId: S, level: "medium", before: "medium", weight: 10 * two, viewers: 2, focusedBy: 0 },
-			{ at, sensorId: S, level: "high", before: "medium", weight: 100 * two, viewers: 2, focusedBy: 1 },
+			{ at, sensorId: S, level: "medium", before: "none", weight: 10, viewers: 1 },
+			{ at, sensorId: S, level: "medium", before: "medium", weight: 10 * two, viewers: 2 },
+			{ at, sensorId: S, level: "high", before: "medium", weight: 100 * two, viewers: 2 },
 		]);
 	});
 

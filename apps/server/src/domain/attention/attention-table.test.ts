@@ -131,13 +131,13 @@ describe("AttentionTable", () => {
 		attention.change({ sensorId: "a", attributeId: "*", began: 1, ended: 0, viewers: 1 });
 		stop();
 		attention.change({ sensorId: "a", attributeId: "*", began: 0, ended: 1, viewers: -1 });
-		attention.change({ sensorId: "b", attributeId: "*", began: 4, ended: 0, viewers: 1, focusedBy: 7 });
+		attention.change({ sensorId: "b", attributeId: "*", began: 4, ended: 0, viewers: 1 });
 		attention.follow(follower)();
 		attention.follow(follower);
 		expect(changes).toEqual([
-			{ sensorId: "a", level: "medium", before: "none", weight: 10, viewers: 1, focusedBy: 0 },
-			{ sensorId: "a", level: "none", before: "none", weight: 0, viewers: 0, focusedBy: 0 },
-			{ sensorId: "b", level: "high", before: "high", weight: 100, viewers: 1, focusedBy: 0 },
+			{ sensorId: "a", level: "medium", before: "none", weight: 10, viewers: 1 },
+			{ sensorId: "a", level: "none", before: "none", weight: 0, viewers: 0 },
+			{ sensorId: "b", level: "high", before: "high", weight: 100, viewers: 1 },
 		]);
 	});
 });

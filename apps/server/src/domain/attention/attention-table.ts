@@ -20,8 +20,6 @@ export interface LeaseChange {
 	readonly ended: Kinds;
 	/** Change in the sensor's viewer count. */
 	readonly viewers?: -1 | 0 | 1;
-	/** Serial number of the viewer that has just focused on the sensor, or 0. */
-	readonly focusedBy?: number;
 }
 
 /** A sensor's claim on the budget. */
@@ -164,8 +162,8 @@ export class AttentionTable {
 	}
 
 	/** Applies the leases that started and ended on one attribute, and notifies listeners of the effect on the sensor. */
-	change({ attributeId, began, ended, focusedBy = 0, sensorId, viewers = 0 }: LeaseChange): void {
-		this.#update(sensorId, focusedBy, (interest) => {
+	change({ attributeId, began, ended, sensorId, viewers = 0 }: LeaseChange): void {
+		this.#update(sensorId, (interest) => {
 			interest.viewers += viewers;
 			interest.change(attributeId, began, ended);
 		});
@@ -174,14 +172,14 @@ export class AttentionTable {
 
 	/** Sets the fraction of time (0..1) that a sensor is expected to be viewed. A forecast never lowers its share of the budget. */
 	expect(sensorId: string, share: number): void {
-		this.#update(sensorId, 0, (interest) => {
+		this.#update(sensorId, (interest) => {
 			interest.expected = share;
 		});
 	}
 
 	/** Sets a sensor's level on another node. `none` removes the entry. */
 	setRemote(node: string, sensorId: string, level: AttentionLevel): void {
-		this.#update(sensorId, 0, (interest) => interest.setRemote(node, level));
+		this.#update(sensorId, (interest) => interest.setRemote(node, level));
 	}
 
 	/** Records that a viewer opened (+1) or left (-1) the lobby. */
@@ -219,7 +217,7 @@ export class AttentionTable {
 			const level = this.level(sensorId);
 			const interest = this.#sensors.get(sensorId);
 			const { viewers = 0, viewerWeight: weight = 0 } = interest ?? {};
-			listener({ sensorId, level, before: level, weight, viewers, focusedBy: 0 });
+			listener({ sensorId, level, before: level, weight, viewers });
 		}
 		return () => {
 			if (this.#follower === listener) this.#follower = null;
@@ -235,7 +233,7 @@ export class AttentionTable {
 		return this.#openLobbies > 0 ? INTEREST_WEIGHTS.background : INTEREST_WEIGHTS.none;
 	}
 
-	#update(sensorId: string, focusedBy: number, change: (interest: SensorInterest) => void): void {
+	#update(sensorId: string, change: (interest: SensorInterest) => void): void {
 		const interest = getOrInsert(this.#sensors, sensorId, () => new SensorInterest());
 		const before = this.level(sensorId);
 		const [viewers, weight] = [interest.viewers, interest.weight()];
@@ -244,12 +242,12 @@ export class AttentionTable {
 		const level = this.level(sensorId);
 		if (level !== before) this.#listeners.emit(sensorId, level, before);
 		const same = viewers === interest.viewers && weight === interest.weight() && level === before;
-		if (!same || focusedBy !== 0) this.#notify(interest, { sensorId, level, before, focusedBy });
+		if (!same) this.#notify(interest, { sensorId, level, before });
 	}
 
 	#notify(
 		{ viewers, viewerWeight: weight }: SensorInterest,
-		change: Pick<InterestChange, "sensorId" | "level" | "before" | "focusedBy">,
+		change: Pick<InterestChange, "sensorId" | "level" | "before">,
 	): void {
 		const event = { ...change, weight, viewers };
 		this.#interestListeners.emit(event);

@@ -89,6 +89,7 @@ export const ERASURE_RULES = {
 			where jsonb_path_query_array(sensors, '$[*].sensor_id') ?| $1`,
 		"bio_states.subject": `delete from bio_states
 			where module in ('NoveltyDetector', 'PredictiveLoadBalancer', 'CoAccess') and subject = any($1)`,
+		// Versions up to 1.6 stored which sensors were viewed in succession.
 		"bio_states.state": `delete from bio_states where module = 'CoAccess'
 			and exists (select from unnest($1::text[]) id where strpos(state, to_json(id)::text) > 0)`,
 		"outbox.event": `update outbox set event = '{"kind": "changed"}' where event ->> 'sensorId' = any($1)`,

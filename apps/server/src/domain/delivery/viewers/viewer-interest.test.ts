@@ -243,28 +243,6 @@ describe("ViewerInterest", () => {
 		expect([one.hash, one.subscriptions]).toEqual([0, 0]);
 	});
 
-	it("reports the focusing viewer once per focus", () => {
-		const { attention, viewer } = setUp();
-		const focused: number[] = [];
-		attention.onInterest(({ focusedBy }) => focused.push(focusedBy));
-		const [first, second] = [viewer(), viewer()];
-		first.update([lease("focus")], []);
-		first.update([lease("focus")], []);
-		second.update([lease("view"), lease("focus")], []);
-		expect(focused).toEqual([1, 0, 2]);
-	});
-
-	it("does not report a focus from a hidden tab", () => {
-		const { attention, viewer } = setUp();
-		const focused: number[] = [];
-		attention.onInterest(({ focusedBy }) => focused.push(focusedBy));
-		const one = viewer();
-		one.hide(true);
-		one.update([lease("focus")], []);
-		one.hide(false);
-		expect(focused).toEqual([0]);
-	});
-
 	it("uses the focus watch level when the viewer hovers over the attribute's sensor", () => {
 		const one = setUp().viewer();
 		one.update([lease("view")], []);

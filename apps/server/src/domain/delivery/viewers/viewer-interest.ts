@@ -180,10 +180,9 @@ export class ViewerInterest {
 
 	#begin({ attribute_id, kind, sensor_id }: Lease): void {
 		const lease = this.#held.get(sensor_id, attribute_id);
-		const isNew = (lease.bits & KIND[kind]) === 0;
 		this.#held.set(lease, KIND[kind], true);
 		if (kind === "focus" || kind === "hover") this.#cancelTail(lease, kind);
-		this.#evaluate(lease, isNew && kind === "focus" && !this.#hidden ? this.#serial : 0);
+		this.#evaluate(lease);
 	}
 
 	#end({ attribute_id, kind, sensor_id }: Lease): void {
@@ -242,12 +241,12 @@ export class ViewerInterest {
 		for (const lease of this.#held.all()) this.#evaluate(lease);
 	}
 
-	#evaluate(lease: HeldLease, focusedBy = 0): void {
+	#evaluate(lease: HeldLease): void {
 		const { attributeId, counted, sensorId } = lease;
 		const kinds = this.#countedKinds(lease);
 		const viewers = this.#held.count(lease, kinds);
 		const [began, ended] = [kinds & ~counted, counted & ~kinds];
-		if ((began | ended) === 0 && focusedBy === 0) return;
-		this.#table.change({ sensorId, attributeId, began, ended, viewers, focusedBy });
+		if ((began | ended) === 0) return;
+		this.#table.change({ sensorId, attributeId, began, ended, viewers });
 	}
 }
