@@ -62,6 +62,7 @@ export * from "./outage-pacing.ts";
 export * from "./pacer.ts";
 export { packedLength, packSignal, unpackSignal } from "./packed-signals.ts";
 export { parseJson } from "./parse-json.ts";
+export { partitionPoint } from "./partition-point.ts";
 export { type PayloadProblem, payloadProblem } from "./payload-size.ts";
 export * from "./phrase.ts";
 export * from "./read-each.ts";

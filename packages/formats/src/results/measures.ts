@@ -1,4 +1,4 @@
-import { MINUTE_MS, roundTo } from "@sensocto/protocol";
+import { MINUTE_MS, partitionPoint, roundTo } from "@sensocto/protocol";
 import type { Measurement, Measures, ReportProblem } from "@sensocto/protocol/schemas";
 import type { Hrv, HrvOptions, TimeRange } from "@sensocto/signals";
 import { analyseBeats, lengthOf } from "./read-beats.ts";
@@ -126,12 +126,7 @@ function excerpt(tracks: readonly Track[], kind: Track["kind"], range: TimeRange
 
 /** Returns the parts of `ranges` within a range. They are ordered by their end. */
 export function clip<Range extends TimeRange>(ranges: readonly Range[], { from, to }: TimeRange): Range[] {
-	let [first, end] = [0, ranges.length];
-	while (first < end) {
-		const middle = (first + end) >> 1;
-		if (ranges[middle]!.to > from) end = middle;
-		else first = middle + 1;
-	}
+	let first = partitionPoint(ranges.length, (index) => ranges[index]!.to <= from);
 	const parts: Range[] = [];
 	for (let each = ranges[first]; each !== undefined && each.from < to; each = ranges[++first])
 		parts.push(

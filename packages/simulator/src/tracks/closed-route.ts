@@ -1,3 +1,4 @@
+import { partitionPoint } from "@sensocto/protocol";
 import { uniformAt } from "../random/hash.ts";
 
 /** A point on a route, in metres from the route's centre, with the route's direction as a unit vector. */
@@ -41,13 +42,8 @@ export class ClosedRoute {
 	/** Returns the point at a distance along the route. Distances beyond one lap wrap around. */
 	at(distanceM: number): RoutePoint {
 		const along = ((distanceM % this.lengthM) + this.lengthM) % this.lengthM;
-		let low = 0;
-		let high = STEPS;
-		while (high - low > 1) {
-			const middle = (low + high) >> 1;
-			if (this.#distances[middle]! <= along) low = middle;
-			else high = middle;
-		}
+		const high = partitionPoint(STEPS, (index) => this.#distances[index]! <= along, 1);
+		const low = high - 1;
 		const part = (along - this.#distances[low]!) / (this.#distances[high]! - this.#distances[low]!);
 		return this.#pointAt((TAU * (low + part)) / STEPS);
 	}

@@ -1,3 +1,4 @@
+import { partitionPoint } from "@sensocto/protocol";
 import type { TrackPoint } from "./gpx.ts";
 import {
 	headingOf,
@@ -56,14 +57,7 @@ export class TrackPlayback implements Track {
 
 	/** Returns the index of the point at which the leg containing the given time starts. */
 	#legAt(into: number): number {
-		let low = 0;
-		let high = this.#times.length - 1;
-		while (high - low > 1) {
-			const middle = (low + high) >> 1;
-			if (this.#times[middle]! <= into) low = middle;
-			else high = middle;
-		}
-		return low;
+		return partitionPoint(this.#times.length - 1, (index) => this.#times[index]! <= into, 1) - 1;
 	}
 }
 

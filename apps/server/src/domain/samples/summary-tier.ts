@@ -1,3 +1,4 @@
+import { partitionPoint } from "@sensocto/protocol";
 import type { ByteLedger } from "./budget/byte-ledger.ts";
 
 /** Summary of the samples in one bucket. */
@@ -77,14 +78,7 @@ export class SummaryTier {
 
 	/** Returns the index of the first bucket that starts at or after `time` (ms). */
 	indexAt(time: number): number {
-		let low = 0;
-		let high = this.#length;
-		while (low < high) {
-			const middle = (low + high) >> 1;
-			if (this.at(middle).time < time) low = middle + 1;
-			else high = middle;
-		}
-		return low;
+		return partitionPoint(this.#length, (index) => this.at(index).time < time);
 	}
 
 	/** Adds a sample. */

@@ -1,4 +1,4 @@
-import { DAY_MS, HOUR_MS } from "@sensocto/protocol";
+import { DAY_MS, HOUR_MS, partitionPoint } from "@sensocto/protocol";
 import type { SignalStatistics } from "@sensocto/protocol/schemas";
 
 export type MeterKind = NonNullable<SignalStatistics["meter"]>;
@@ -48,12 +48,5 @@ export function typicalOf(rises: readonly number[]): number | undefined {
 
 /** Returns the number of leading items that pass a test, by binary search. No later item may pass it. */
 export function countWhile<Item>(items: readonly Item[], passes: (item: Item) => boolean): number {
-	let low = 0;
-	let high = items.length;
-	while (low < high) {
-		const middle = (low + high) >> 1;
-		if (passes(items[middle]!)) low = middle + 1;
-		else high = middle;
-	}
-	return low;
+	return partitionPoint(items.length, (index) => passes(items[index]!));
 }

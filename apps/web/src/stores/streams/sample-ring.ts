@@ -1,3 +1,5 @@
+import { partitionPoint } from "@sensocto/protocol";
+
 /** Maximum ring capacity: 5 minutes at 360 Hz, rounded up to a power of two. */
 export const RING_LIMIT = 131_072;
 
@@ -81,14 +83,7 @@ export class SampleRing {
 
 	/** Index of the first sample later than a time; `length` when there is none. */
 	indexAfter(time: number): number {
-		let low = 0;
-		let high = this.#length;
-		while (low < high) {
-			const middle = (low + high) >>> 1;
-			if (this.time(middle) <= time) low = middle + 1;
-			else high = middle;
-		}
-		return low;
+		return partitionPoint(this.#length, (index) => this.time(index) <= time);
 	}
 
 	/** Returns samples per second over the last 5 s, or over the last four samples of a slower stream. */

@@ -1,3 +1,4 @@
+import { partitionPoint } from "@sensocto/protocol";
 import type { SampleOffsets } from "../write/copy-encoder.ts";
 
 /** The time range of a response and its maximum number of points. */
@@ -107,14 +108,9 @@ export class MinMaxCollector implements PointCollector<ArrayLike<number>> {
 	/** Returns the index after the last sample that shares a bucket with the sample at `from`. */
 	#endOfBucket(t0: number, dt: SampleOffsets, from: number): number {
 		const bucket = bucketOf(t0 + dt[from]!, this.#range, this.#buckets);
-		let low = from + 1;
-		let high = dt.length;
-		while (low < high) {
-			const middle = (low + high) >> 1;
-			if (bucketOf(t0 + dt[middle]!, this.#range, this.#buckets) > bucket) high = middle;
-			else low = middle + 1;
-		}
-		return low;
+		const isInBucket = (index: number): boolean =>
+			bucketOf(t0 + dt[index]!, this.#range, this.#buckets) <= bucket;
+		return partitionPoint(dt.length, isInBucket, from + 1);
 	}
 
 	#include(t: number, value: number): void {

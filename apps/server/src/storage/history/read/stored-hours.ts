@@ -1,4 +1,4 @@
-import { DAY_MS, HOUR_MS } from "@sensocto/protocol";
+import { DAY_MS, HOUR_MS, partitionPoint } from "@sensocto/protocol";
 import type pg from "pg";
 import { to as copyTo } from "pg-copy-streams";
 import { HISTORY, SECTION_MS } from "../history-limits.ts";
@@ -116,13 +116,7 @@ export class StoredHours {
 
 	/** Returns the index of the first hour that ends after `ms`. */
 	#firstAfter(ms: number): number {
-		let [low, high] = [0, this.all.length];
-		while (low < high) {
-			const middle = (low + high) >> 1;
-			if (this.all[middle]!.hour + HOUR_MS > ms) high = middle;
-			else low = middle + 1;
-		}
-		return low;
+		return partitionPoint(this.all.length, (index) => this.all[index]!.hour + HOUR_MS <= ms);
 	}
 }
 

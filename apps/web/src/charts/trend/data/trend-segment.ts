@@ -1,3 +1,4 @@
+import { partitionPoint } from "@sensocto/protocol";
 import type { HistoryResponse } from "../../../api/history-api.ts";
 
 /** A time range without samples (epoch ms), with the reason if it is known. */
@@ -42,14 +43,7 @@ export const GAP_INTERVALS = 3;
 
 /** Returns the index of the first sample at or after `timeMs`, or the segment's length if there is none. */
 export function firstAtOrAfter(segment: Pick<TrendSegment, "length" | "time">, timeMs: number): number {
-	let low = 0;
-	let high = segment.length;
-	while (low < high) {
-		const middle = (low + high) >>> 1;
-		if (segment.time(middle) < timeMs) low = middle + 1;
-		else high = middle;
-	}
-	return low;
+	return partitionPoint(segment.length, (index) => segment.time(index) < timeMs);
 }
 
 /**
