@@ -1,13 +1,5 @@
-import {
-	type AttributeSummary,
-	type JsonValue,
-	LIMITS,
-	present,
-	type SensorSummary,
-	typeOfAttribute,
-} from "@sensocto/protocol";
+import { type AttributeSummary, type JsonValue, LIMITS, present, typeOfAttribute } from "@sensocto/protocol";
 import type { SensorStore, StoredAttribute, StoredSensor } from "../../storage/history/sensor-store.ts";
-import { summarise } from "../sensors/listing/summarise.ts";
 import type { DisplaySettingsStore } from "./display-settings.ts";
 import type { Registry } from "./registry.ts";
 import { type LastSummary, type SensorIdentity, SensorRecord } from "./sensor-record.ts";
@@ -34,18 +26,6 @@ export function registerStored(
 	names?.apply(record);
 	if (record.sensor === null) record.lastSummary = toSummary(sensor);
 	return record;
-}
-
-/** Returns the summary of a stored sensor that is not in the registry, or undefined if none has this id. */
-export async function findStoredSensor(
-	store: Pick<SensorStore, "find">,
-	sensorId: string,
-): Promise<SensorSummary | undefined> {
-	const [sensor] = await store.find([sensorId]);
-	if (sensor === undefined) return undefined;
-	const record = toRecord(sensor, 0);
-	record.lastSummary = toSummary(sensor);
-	return summarise(record, { level: () => "none" });
 }
 
 /** Returns the last known state of a stored sensor. */
@@ -76,7 +56,8 @@ export function identityOf(sensor: StoredSensor): SensorIdentity {
 	};
 }
 
-function toRecord(sensor: StoredSensor, order: number): SensorRecord {
+/** Returns an offline record of a stored sensor. */
+export function toRecord(sensor: StoredSensor, order: number): SensorRecord {
 	const record = new SensorRecord(sensor.sensorId, order, identityOf(sensor));
 	record.lastSeenAt = sensor.lastSeenMs;
 	record.isStored = true;

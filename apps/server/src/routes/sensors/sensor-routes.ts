@@ -6,12 +6,12 @@ import {
 	sensorSummarySchema,
 } from "@sensocto/protocol/schemas";
 import { z } from "zod";
-import { findStoredSensor } from "../../domain/sensor-index/known-sensors.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { SensorAudience } from "../../domain/sensor-index/sensor-audience.ts";
 import { type SerialisedList, SharedList } from "../../domain/sensors/listing/shared-list.ts";
 import { shownTo } from "../../domain/sensors/listing/summarise.ts";
 import { defaultRange } from "../../domain/sensors/recall/default-range.ts";
+import { findStoredSensor } from "../../domain/sensors/recall/find-stored-sensor.ts";
 import type { OlderSensors } from "../../domain/sensors/recall/older-sensors.ts";
 import { readRanges } from "../../domain/sensors/recall/read-ranges.ts";
 import { readExtent, withSurroundings } from "../../domain/sensors/recall/read-surroundings.ts";
