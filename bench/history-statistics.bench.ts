@@ -1,7 +1,9 @@
-import { DAY_MS, LIMITS } from "@sensocto/protocol";
+import { DAY_MS } from "@sensocto/protocol";
 import { systemClock } from "@sensocto/supervision";
+import { openerOver } from "../apps/server/src/domain/reading/testing/opener-over.ts";
 import { readStatistics } from "../apps/server/src/domain/statistics/read-statistics.ts";
 import { silentLogger } from "../apps/server/src/infrastructure/database/temporary-database.ts";
+import { UNRESTRICTED } from "../apps/server/src/policy/identity.ts";
 import { HistoryMaintenance } from "../apps/server/src/storage/history/hours/maintenance.ts";
 import { HistoryReader } from "../apps/server/src/storage/history/read/history-reader.ts";
 import { RunningHistory } from "../apps/server/src/storage/history/testing/running-history.ts";
@@ -79,7 +81,7 @@ async function summarise(history: RunningHistory): Promise<void> {
 /** Returns both reads. Each checks that it has covered all samples, and returns its duration in ms. */
 function readsOf(reader: HistoryReader, seconds: number): Record<string, () => Promise<number>> {
 	const signal = { sensorId: `meter-${seconds}`, attributeId: "energy" };
-	const access = { knowsSignal: true, readable: [{ from: 0, to: LIMITS.timestampMs }] };
+	const opener = openerOver(reader);
 	const range = { fromMs: START, toMs: START + DAYS * DAY_MS - 1, maxPoints: 2 * DAYS };
 	const timed = (countSamples: () => Promise<number | undefined>) => async () => {
 		const startedAt = performance.now();
@@ -90,8 +92,9 @@ function readsOf(reader: HistoryReader, seconds: number): Record<string, () => P
 	return {
 		history: timed(async () => (await reader.read({ ...signal, ...range }))?.samples),
 		statistics: timed(async () => {
-			const statistics = await readStatistics(reader, { ...signal, ...access, ...YEAR, meter: "lifetime" });
-			return statistics?.periods.reduce((sum, { count }) => sum + count, 0);
+			const opened = await opener.open(UNRESTRICTED, signal.sensorId, signal.attributeId);
+			const statistics = await readStatistics(opened, { ...YEAR, meter: "lifetime" });
+			return statistics.periods.reduce((sum, { count }) => sum + count, 0);
 		}),
 	};
 }

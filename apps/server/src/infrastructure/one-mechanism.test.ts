@@ -17,7 +17,7 @@ const RULES = [
 		except: [
 			"infrastructure/single-flight.ts",
 			// Caches of results.
-			"domain/exports/signal-catalogue.ts",
+			"domain/reading/signal-catalogue.ts",
 			"web/http/api-description.ts",
 			// These two only wait for work that has started elsewhere.
 			"domain/sensors/live/sensors.ts",

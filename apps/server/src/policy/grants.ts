@@ -251,3 +251,28 @@ export function isWithheld(sensor: SensorResource, deviceMs: number): boolean {
 		return !grants.slice(0, -1).some((grant) => coveredBy(grant, 0).some(contains));
 	});
 }
+
+/** Returns the device times for which {@link isWithheld} is true, in order. */
+export function withheldRanges(sensor: SensorResource): ReadableRange[] {
+	const withheld: ReadableRange[] = [];
+	const coveredByAll = (grants: readonly Grant[]) => grants.flatMap((grant) => coveredBy(grant, 0));
+	for (const [{ grants }, { deviceFrom, except, shifted }] of resumedSharings(sensor)) {
+		const start = deviceFrom ?? Number.NEGATIVE_INFINITY;
+		const earlier = deviceFrom === null ? [] : [{ from: Number.NEGATIVE_INFINITY, to: deviceFrom - 1 }];
+		const before = subtractRanges(earlier, coveredByAll(grants.slice(0, -1)));
+		const after = clipRanges(except ? [except] : [], { from: start, to: Number.POSITIVE_INFINITY });
+		const moved = shifted?.times ?? [];
+		withheld.push(...subtractRanges([...before, ...after], moved));
+		withheld.push(...subtractRanges(moved, coveredByAll(grants)));
+	}
+	return mergeRanges(withheld);
+}
+
+function resumedSharings(sensor: SensorResource): [Sharing, Grant][] {
+	const resumed: [Sharing, Grant][] = [];
+	someResumed(sensor, (sharing, open) => {
+		resumed.push([sharing, open]);
+		return false;
+	});
+	return resumed;
+}

@@ -10,6 +10,7 @@ import {
 	mergeRanges,
 	type ReadableRange,
 	subtractRanges,
+	withheldRanges,
 } from "./grants.ts";
 import { actorOf, type Identity, isAdmin, type Person, personOf, readerOf } from "./identity.ts";
 import { pairingAllows } from "./pairing.ts";
@@ -126,6 +127,23 @@ export function seesLatest(who: Identity, sensor: SensorResource, deviceMs: numb
 	if (isWithheld(sensor, deviceMs)) return false;
 	// An admin also sees a sensor that is in no room, and whose stops only the grants to everyone have recorded.
 	return !isAdmin(who) || !isWithheld({ ...sensor, visibility: "public" }, deviceMs);
+}
+
+/**
+ * Returns the device times of the samples that a caller who sees a sensor live gets as a signal's newest, or may read.
+ *
+ * @param clockOffsetMs Server time minus device time.
+ */
+export function latestRanges(
+	who: Identity,
+	sensor: SensorResource,
+	clockOffsetMs: number,
+): readonly ReadableRange[] {
+	if (!may(who, "see", sensor)) return [];
+	if (readsAsOwner(who, sensor)) return ALL_TIME;
+	const fromAdmins = isAdmin(who) ? withheldRanges({ ...sensor, visibility: "public" }) : [];
+	const seen = subtractRanges(ALL_TIME, [...withheldRanges(sensor), ...fromAdmins]);
+	return mergeRanges([...seen, ...readableRanges(who, sensor, clockOffsetMs)]);
 }
 
 /** Whether no stop keeps a sensor's samples from a caller. */

@@ -138,16 +138,16 @@ function introduce(
 	{ room, speed }: Opening,
 ): Record<string, unknown> {
 	const attributes = original.signals.map((signal) => {
-		const { attribute_id, attribute_type, provenance, sampling_rate_hz, unit } = signal;
+		const { attributeId, attributeType, provenance, rateHz, unit } = signal;
 		const name = originals.nameOf(signal);
 		const metadata = {
-			attribute_type,
+			attribute_type: attributeType,
 			...(unit !== null && { unit }),
 			...(name !== null && { display_name: name }),
-			...(sampling_rate_hz !== null && { sampling_rate: sampling_rate_hz * speed }),
+			...(rateHz !== null && { sampling_rate: rateHz * speed }),
 			...(provenance === "derived" && { provenance }),
 		};
-		return [attribute_id, metadata] as const;
+		return [attributeId, metadata] as const;
 	});
 	return {
 		...PLAYER,

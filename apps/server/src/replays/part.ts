@@ -1,12 +1,12 @@
 import { Ref } from "@sensocto/supervision";
 import type { MirrorsPart } from "../domain/mirrors/part.ts";
+import type { ReadingPart } from "../domain/reading/part.ts";
 import type { RoomsPart } from "../domain/rooms/part.ts";
 import type { SensorIndexPart } from "../domain/sensor-index/part.ts";
 import type { SensorsPart } from "../domain/sensors/part.ts";
 import type { ClusterPart } from "../infrastructure/cluster/part.ts";
 import { uuidV7 } from "../infrastructure/database/uuid-v7.ts";
 import { type Base, worker } from "../part.ts";
-import type { HistoryPart } from "../storage/history/part.ts";
 import type { DevicesPart } from "../web/devices/part.ts";
 import { Originals } from "./originals.ts";
 import { Replays } from "./replays.ts";
@@ -14,8 +14,8 @@ import { Replays } from "./replays.ts";
 interface Dependencies {
 	readonly cluster: ClusterPart;
 	readonly devices: DevicesPart;
-	readonly history: HistoryPart;
 	readonly mirrors: MirrorsPart;
+	readonly reading: ReadingPart;
 	readonly rooms: RoomsPart;
 	readonly sensorIndex: SensorIndexPart;
 	readonly sensors: SensorsPart;
@@ -28,7 +28,7 @@ export function replaysPart(
 		cluster,
 		mirrors,
 		devices,
-		history,
+		reading,
 		sensorIndex: { ownership, registry, idResolver },
 		rooms,
 		sensors,
@@ -47,14 +47,7 @@ export function replaysPart(
 		newId: () => uuidV7(clock.now()),
 		stamp: (id: string) => cluster.peers.stamp(id),
 		onSensor: sensors.onChange,
-		originals: new Originals({
-			retries,
-			ownership,
-			registry,
-			removals,
-			idResolver,
-			reader: history.reader,
-		}),
+		originals: new Originals({ idResolver, registry, retries, opener: reading.opener }),
 		rooms: rooms.store,
 		settled: mirrors.flushHistory,
 		// In a cluster, a replay sensor in the registry may still be playing on another node, so only the node responsible

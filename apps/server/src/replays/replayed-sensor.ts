@@ -5,10 +5,9 @@ import {
 	type JsonValue,
 	present,
 	SensoctoError,
-	typeOfAttribute,
 } from "@sensocto/protocol";
+import { type SignalDescription, typeOfSignal } from "../domain/reading/signal.ts";
 import { FLOAT4_DIGITS } from "../storage/history/read/stored-series.ts";
-import type { StoredSignal } from "../storage/history/read/stored-signals.ts";
 import type { AdapterListener, SensorAdapter } from "../web/devices/sensor-adapter.ts";
 import type { PlaybackClock } from "./playback-clock.ts";
 import type { SampleTape, TapePage } from "./sample-tape.ts";
@@ -18,7 +17,7 @@ const BATCH_SAMPLES = 5_000;
 
 /** A signal with its samples. */
 export interface PlayedSignal {
-	readonly signal: StoredSignal;
+	readonly signal: SignalDescription;
 	readonly tape: SampleTape;
 }
 
@@ -53,7 +52,7 @@ export class ReplayedSensor {
 		this.originalId = options.originalId;
 		this.originalName = options.originalName;
 		this.#options = options;
-		this.#signals = options.signals.map((each) => ({ ...each, type: typeOfAttribute(each.signal) }));
+		this.#signals = options.signals.map((each) => ({ ...each, type: typeOfSignal(each.signal) }));
 	}
 
 	/** Joins the sensor's channel, as a device does. @throws SensoctoError if the join is rejected or fails */
@@ -101,7 +100,7 @@ export class ReplayedSensor {
 				values.push(payloadOf(signal, type, page, index));
 				return times.push(time) < BATCH_SAMPLES;
 			});
-			if (times.length > 0) this.#send(signal.attribute_id, times, values);
+			if (times.length > 0) this.#send(signal.attributeId, times, values);
 			most = Math.max(most, times.length);
 		}
 		return most;
@@ -148,14 +147,14 @@ export class ReplayedSensor {
 
 /** Reconstructs a device's payload. Values stored as 32-bit floats are rounded to their significant digits. */
 function payloadOf(
-	{ stride, value_kind }: StoredSignal,
+	{ precision }: SignalDescription,
 	type: AttributeType,
-	{ values }: TapePage,
+	{ times, values }: TapePage,
 	index: number,
 ): JsonValue {
-	if (value_kind === "jsonb") return values[index] as JsonValue;
+	if (precision === "json") return values[index] as JsonValue;
+	const stride = values.length / times.length;
 	const numbers = (values as Float64Array).slice(index * stride, (index + 1) * stride);
-	const sent =
-		value_kind === "float4" ? numbers.map((each) => Number(each.toPrecision(FLOAT4_DIGITS))) : numbers;
+	const sent = precision === 32 ? numbers.map((each) => Number(each.toPrecision(FLOAT4_DIGITS))) : numbers;
 	return present(type, type.shape === "scalar" ? sent[0]! : sent);
 }

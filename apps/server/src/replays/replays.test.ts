@@ -1,3 +1,4 @@
+import type { SamplePage } from "@sensocto/formats";
 import { Ref, Supervisor } from "@sensocto/supervision";
 import { FakeClock } from "@sensocto/testkit";
 import { expect, it } from "vitest";
@@ -9,9 +10,8 @@ import type { Identity } from "../policy/identity.ts";
 import { personOf } from "../policy/identity.ts";
 import { PUBLIC, type SensorResource } from "../policy/resources.ts";
 import { shared } from "../policy/testing/fixtures.ts";
-import type { StoredPage, StoredSignal } from "../storage/history/read/stored-signals.ts";
 import type { ChannelSocket } from "../web/socket/channels/channel.ts";
-import type { Original } from "./originals.ts";
+import type { Original, OriginalSignal } from "./originals.ts";
 import { type ReplayRequest, Replays, type ReplaysContext } from "./replays.ts";
 
 const T = Date.UTC(2020, 0, 1);
@@ -20,21 +20,20 @@ const SECOND = 1_000;
 const person = (id: string): Identity => ({ kind: "user", id, name: id, role: "user", sessionId: id });
 const ANN = person("ann");
 
-const signal = (attribute_id: string, more: Partial<StoredSignal> = {}) =>
+const signal = (attributeId: string, more: Partial<OriginalSignal> = {}) =>
 	({
-		attribute_id,
-		attribute_type: attribute_id,
-		display_name: null,
+		attributeId,
+		attributeType: attributeId,
+		displayName: null,
 		provenance: "replayed",
-		sampling_rate_hz: 1,
-		stride: 1,
+		rateHz: 1,
 		unit: null,
-		value_kind: "float8",
+		precision: 64,
 		...more,
-	}) as StoredSignal;
+	}) as OriginalSignal;
 
 /** A heart rate whose value is n at second n, with a gap from second 3 to 7, and one position at second 2. */
-const SAMPLES: Readonly<Record<string, StoredPage>> = {
+const SAMPLES: Readonly<Record<string, SamplePage>> = {
 	heartrate: {
 		times: Float64Array.of(T, T + 1_000, T + 2_000, T + 8_000),
 		values: Float64Array.of(0, 1, 2, 8),
@@ -50,12 +49,10 @@ const ORIGINAL: Original = {
 	type: "belt",
 	source: "a file",
 	offsetMs: 0,
-	signals: [
-		signal("heartrate", { unit: "bpm" }),
-		signal("geolocation", { stride: 8, sampling_rate_hz: null }),
-	],
+	signals: [signal("heartrate", { unit: "bpm" }), signal("geolocation", { rateHz: null })],
 	span: { from: T, to: T + 8_000 },
 	readable: { ranges: [{ from: 0, to: Infinity }], clockOffsetMs: 0 },
+	logCopy: () => {},
 };
 
 async function launch(more: Partial<ReplaysContext> = {}) {
@@ -102,8 +99,8 @@ async function launch(more: Partial<ReplaysContext> = {}) {
 		originals: {
 			find: async (_who, sensorId) => ({ ...ORIGINAL, sensorId }),
 			nameOf: () => null,
-			read: async function* ({ attribute_id }) {
-				yield SAMPLES[attribute_id]!;
+			read: async function* ({ attributeId }) {
+				yield SAMPLES[attributeId]!;
 			},
 		},
 		ownership: {

@@ -151,6 +151,7 @@ export class Replays implements Worker {
 				run: (work) => this.#scope.run(work),
 				close: (sensor) => this.#close(sensor),
 			});
+			for (const original of originals) original.logCopy("replay", {});
 			this.#reservations.set(replay, place);
 			this.#ticking ??= this.#scope.every(TICK_MS, () => this.#tick());
 			return replay;

@@ -1,14 +1,14 @@
+import type { SamplePage } from "@sensocto/formats";
 import { expect, it } from "vitest";
-import type { StoredPage } from "../storage/history/read/stored-signals.ts";
 import { roundsOf, SampleTape } from "./sample-tape.ts";
 
-const page = (...times: number[]): StoredPage => ({
+const page = (...times: number[]): SamplePage => ({
 	times: Float64Array.from(times),
 	values: Float64Array.from(times),
 });
 
 /** Creates a tape whose pages load only when `give` is called, and a function that takes the due samples. */
-function slowTape(pages: readonly StoredPage[]) {
+function slowTape(pages: readonly SamplePage[]) {
 	const waiting: (() => void)[] = [];
 	let reads = 0;
 	async function* read() {
@@ -57,7 +57,7 @@ it("prefetches one page, and delivers samples late if they were not read in time
 });
 
 it("reads a single-page recording once for all rounds, and a longer one in every round", async () => {
-	const rounds = async (pages: readonly StoredPage[]) => {
+	const rounds = async (pages: readonly SamplePage[]) => {
 		let reads = 0;
 		async function* read() {
 			reads++;

@@ -1,19 +1,19 @@
+import type { SamplePage } from "@sensocto/formats";
 import type { Scope } from "@sensocto/supervision";
-import type { StoredPage } from "../storage/history/read/stored-signals.ts";
 
 /** A page of samples with its loop round, counted from 0. */
-export interface TapePage extends StoredPage {
+export interface TapePage extends SamplePage {
 	readonly round: number;
 }
 
 /** Yields a signal's pages for every round. A recording that fits on one page is read only once. */
 export async function* roundsOf(
-	read: () => AsyncGenerator<StoredPage>,
+	read: () => AsyncGenerator<SamplePage>,
 	isLoop: boolean,
 ): AsyncGenerator<TapePage> {
 	for (let round = 0; ; round++) {
 		let count = 0;
-		let last: StoredPage | undefined;
+		let last: SamplePage | undefined;
 		for await (const page of read()) {
 			yield { ...page, round };
 			count++;

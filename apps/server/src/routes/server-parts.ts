@@ -14,6 +14,7 @@ import type { mirrorsPart } from "../domain/mirrors/part.ts";
 import type { practicePart } from "../domain/practice/part.ts";
 import type { privacyPart } from "../domain/privacy/part.ts";
 import type { quotasPart } from "../domain/quotas/part.ts";
+import type { readingPart } from "../domain/reading/part.ts";
 import type { recordingsPart } from "../domain/recordings/part.ts";
 import type { sessionsPart } from "../domain/recordings/sessions/part.ts";
 import type { repairsPart } from "../domain/repairs/part.ts";
@@ -86,6 +87,7 @@ export interface ServerParts {
 	readonly practice: ReturnType<typeof practicePart>;
 	readonly privacy: ReturnType<typeof privacyPart>;
 	readonly quotas: ReturnType<typeof quotasPart>;
+	readonly reading: ReturnType<typeof readingPart>;
 	readonly recordings: ReturnType<typeof recordingsPart>;
 	readonly repairs: ReturnType<typeof repairsPart>;
 	readonly replays: ReturnType<typeof replaysPart>;

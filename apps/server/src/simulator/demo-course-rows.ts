@@ -3,7 +3,7 @@ import { type Kysely, sql } from "kysely";
 import type pg from "pg";
 import type { Room } from "../domain/rooms/room.ts";
 import type { Schema } from "../infrastructure/database/schema.ts";
-import type { StoredSignal } from "../storage/history/read/stored-signals.ts";
+import type { StoredSignal } from "../storage/history/part.ts";
 import { courseEndingAt, type DemoCourse } from "./demo-course.ts";
 
 /** Returns how far the demo's course has been simulated. */

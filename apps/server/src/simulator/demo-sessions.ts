@@ -11,8 +11,7 @@ import type { Room } from "../domain/rooms/room.ts";
 import type { DatabaseRef } from "../infrastructure/database/database.ts";
 import { uuidV7 } from "../infrastructure/database/uuid-v7.ts";
 import { getOrInsert } from "../infrastructure/get-or-insert.ts";
-import type { HistoryPart } from "../storage/history/part.ts";
-import { findSignals, type StoredSignal } from "../storage/history/read/stored-signals.ts";
+import type { HistoryPart, StoredSignal } from "../storage/history/part.ts";
 import type { AdoptedSensor } from "../storage/history/staging/adopt-series.ts";
 import type { StagedSamples, StagedSeries } from "../storage/history/staging/staged-samples.ts";
 import { continueCourse, currentCourse, DEMO_PLAN, DEMO_RATIO, type DemoSession } from "./demo-course.ts";
@@ -28,7 +27,7 @@ const SIMULATED_START_MS = Date.UTC(2026, 0, 5);
 export interface DemoSessionsContext {
 	readonly clock: Clock;
 	readonly database: DatabaseRef;
-	readonly history: Pick<HistoryPart, "reader" | "stage">;
+	readonly history: Pick<HistoryPart, "seriesOf" | "stage">;
 	readonly plans: Pick<PracticePlans, "set">;
 }
 
@@ -58,8 +57,7 @@ export async function storeDemoSessions(
 ): Promise<boolean> {
 	const stored = new Map<string, StoredSignal[]>();
 	for (const { attributes, id } of scenario.connectors.flatMap(({ sensors }) => sensors)) {
-		const signals = await findSignals(
-			history.reader,
+		const signals = await history.seriesOf(
 			id,
 			attributes.map((each) => each.id),
 		);

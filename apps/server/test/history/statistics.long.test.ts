@@ -57,6 +57,21 @@ it.each([
 	});
 });
 
+it("uses the owner's type and unit, like the history and an export", async () => {
+	await owner.ok("POST", "/api/sensors/probe/data", [{ time: Date.parse("2025-10-26T12:00Z"), level: 7 }]);
+	await owner.ok("PATCH", "/api/sensors/probe/attributes/level", { type: "heartrate", unit: "1/min" });
+	const file = await owner.send("GET", "/api/export?sensors=probe");
+	const path = "/api/sensors/probe/attributes/level";
+
+	expect(file.body).toContain("1/min");
+	expect(await owner.ok("GET", `${path}/statistics?${DAY}`)).toMatchObject({ unit: "1/min", max_gap_s: 60 });
+	expect(await owner.ok("GET", `${path}/history?from=0&neighbours=true`)).toMatchObject({
+		attribute_type: "heartrate",
+		unit: "1/min",
+		v: [7],
+	});
+});
+
 it("finds neither an unknown signal nor another user's sensor", async () => {
 	expect((await read(DAY, "other")).body.error).toBe("attribute_not_found");
 	expect((await read(DAY, "total", await Caller.user(server))).body.error).toBe("sensor_not_found");

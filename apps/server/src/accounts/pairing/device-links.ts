@@ -1,4 +1,5 @@
 import { LIMITS, SensoctoError } from "@sensocto/protocol";
+import type { StoredTimes } from "../../domain/reading/stored-times.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
@@ -8,8 +9,6 @@ import { may, readableRanges, seesEverything } from "../../policy/may.ts";
 import type { SensorResource } from "../../policy/resources.ts";
 import { hasUnsharedPractice } from "../../policy/restricted.ts";
 import type { AuditAction, AuditLog } from "../../storage/audit/audit-log.ts";
-import type { HistoryReader } from "../../storage/history/read/history-reader.ts";
-import { findSignals, readSignal } from "../../storage/history/read/stored-signals.ts";
 import { credentialOf } from "../credentials.ts";
 import type { GuestUserStore } from "../guests/guest-user-store.ts";
 import type { Guests } from "../guests/guests.ts";
@@ -50,7 +49,7 @@ export interface DeviceLinksContext {
 	readonly guestStore: Pick<GuestUserStore, "replaceDevices">;
 	readonly identityOf: (personId: string) => Identity;
 	readonly ownership: Pick<Ownership, "ownedBy" | "resource">;
-	readonly reader: HistoryReader;
+	readonly storedTimes: Pick<StoredTimes, "hasSamples">;
 	readonly store: Pick<RoomStore, "find" | "of" | "resource">;
 	readonly tokens: Pick<TokenStore, "issue" | "redeem" | "verify">;
 }
@@ -207,7 +206,6 @@ export class DeviceLinks {
 
 	/** Whether a sensor has stored samples that the host may not read: from a pause, or uploaded with earlier times. */
 	async #hasHiddenSamples(who: Identity, sensor: SensorResource): Promise<boolean> {
-		const { reader } = this.#context;
 		const hidden: { from: number; to: number }[] = [];
 		let from = 0;
 		for (const range of readableRanges(who, sensor, 0)) {
@@ -215,9 +213,9 @@ export class DeviceLinks {
 			from = range.to + 1;
 		}
 		hidden.push({ from, to: LIMITS.timestampMs });
-		for (const signal of await findSignals(reader, sensor.id, undefined))
-			for (const range of hidden.filter((each) => each.from <= each.to))
-				for await (const _ of readSignal(reader, signal, range, 1)) return true;
-		return false;
+		return this.#context.storedTimes.hasSamples(
+			sensor.id,
+			hidden.filter((each) => each.from <= each.to),
+		);
 	}
 }

@@ -2,9 +2,10 @@ import { preferCorrected } from "@sensocto/formats/results";
 import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { Waveform } from "@sensocto/signals";
 import { type Identity, personOf } from "../../policy/identity.ts";
-import type { TimeRange } from "../../storage/history/read/stored-hours.ts";
-import type { Exports } from "../exports/exports.ts";
 import { servePages } from "../exports/signal-pages.ts";
+import { openExcerpts } from "../reading/excerpt.ts";
+import type { TimeRange } from "../reading/signal.ts";
+import type { SignalOpener } from "../reading/signal-opener.ts";
 import { type HrvJob, type HrvResult, hrvThreads } from "./hrv-thread.ts";
 
 /** Long pages save time, because the query for each also reads the preceding minute. */
@@ -27,17 +28,21 @@ type SensorHrv = HrvResult & {
 
 /** Computes heart rate variability from stored signals, for callers who may export them. */
 export class HrvAnalyser {
-	readonly #exports: Pick<Exports, "read">;
+	readonly #opener: SignalOpener;
 
-	constructor(exports: Pick<Exports, "read">) {
-		this.#exports = exports;
+	constructor(opener: SignalOpener) {
+		this.#opener = opener;
 	}
 
-	/** @throws SensoctoError `cannot_analyse`, `too_many_analyses`, and the errors of {@link Exports.read} */
+	/** @throws SensoctoError `cannot_analyse`, `too_many_analyses`, and the errors of {@link openExcerpts} */
 	analyse(who: Identity, request: HrvRequest): Promise<SensorHrv> {
 		return hrvThreads.withThread({ caller: personOf(who)?.id }, async (run) => {
 			const { attributeId, range, sensorId, ...job } = request;
-			const all = await this.#exports.read(who, sensorId, attributeId, range, { pageSamples: PAGE_SAMPLES });
+			const attributeIds = attributeId === undefined ? undefined : [attributeId];
+			const all = await openExcerpts(this.#opener, who, sensorId, range, {
+				attributeIds,
+				pageSamples: PAGE_SAMPLES,
+			});
 			const signals = await preferCorrected(all);
 			const ofType = (type: string) => signals.find(({ attributeType }) => attributeType === type);
 			const signal = ofType("ecg") ?? ofType("rr") ?? ofType("ppg");

@@ -1,12 +1,12 @@
 import type { Base } from "../../part.ts";
-import type { ExportsPart } from "../exports/part.ts";
+import type { ReadingPart } from "../reading/part.ts";
 import { HrvAnalyser } from "./hrv-analyser.ts";
 import { SynchronyAnalyser } from "./synchrony-analyser.ts";
 
 /** Analysis of stored signals. */
-export function analysisPart({ parts }: Base, { exports }: { exports: ExportsPart }) {
-	const hrv = new HrvAnalyser(exports.signals);
-	const synchrony = new SynchronyAnalyser(exports.signals);
+export function analysisPart({ parts }: Base, { reading }: { reading: ReadingPart }) {
+	const hrv = new HrvAnalyser(reading.opener);
+	const synchrony = new SynchronyAnalyser(reading.opener);
 	return parts.make(
 		{
 			resources: {

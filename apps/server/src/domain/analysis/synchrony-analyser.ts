@@ -4,9 +4,10 @@ import { HOUR_MS, phrase, SensoctoError, SYNCHRONY_LIMITS, type SynchronyKind } 
 import type { StoredSynchrony } from "@sensocto/protocol/schemas";
 import type { SessionPart } from "@sensocto/signals";
 import { type Identity, personOf } from "../../policy/identity.ts";
-import type { TimeRange } from "../../storage/history/read/stored-hours.ts";
-import type { Exports } from "../exports/exports.ts";
 import { type SignalInfo, servePages } from "../exports/signal-pages.ts";
+import { openExcerpts } from "../reading/excerpt.ts";
+import type { TimeRange } from "../reading/signal.ts";
+import type { SignalOpener } from "../reading/signal-opener.ts";
 import { COMPARED_TYPES } from "../synchrony/phase-input.ts";
 import { neededRange, synchronyThreads } from "./stored-synchrony.ts";
 
@@ -24,23 +25,23 @@ export interface SynchronyRequest {
 	readonly stepMs?: number | undefined;
 	/** The parts of a session that is tested as a whole, in server time. */
 	readonly parts?: readonly SessionPart[];
-	/** See {@link Exports.read}. */
+	/** The clock offsets of that time in ms, by sensor id. Default: each sensor's latest. */
 	readonly clockOffsets?: ReadonlyMap<string, number>;
 }
 
 /** Computes the synchrony of stored signals, for callers who may export them. */
 export class SynchronyAnalyser {
-	readonly #exports: Pick<Exports, "read">;
+	readonly #opener: SignalOpener;
 
-	constructor(exports: Pick<Exports, "read">) {
-		this.#exports = exports;
+	constructor(opener: SignalOpener) {
+		this.#opener = opener;
 	}
 
 	/**
 	 * Returns the group's index and its significance over time. A sensor without a suitable signal is listed, but not
 	 * compared. A sensor whose history the caller may not read is an error.
 	 *
-	 * @throws SensoctoError `cannot_analyse`, `too_many_analyses`, and the errors of {@link Exports.read}
+	 * @throws SensoctoError `cannot_analyse`, `too_many_analyses`, and the errors of {@link openExcerpts}
 	 */
 	async analyse(
 		who: Identity,
@@ -59,7 +60,7 @@ export class SynchronyAnalyser {
 		return synchronyThreads.withThread({ caller: personOf(who)?.id }, async (run) => {
 			const members = new Map<string, { sensorId: string; signal: ExportedSignal | undefined }>();
 			for (const requestedId of new Set(sensorIds)) {
-				const all = await this.#exports.read(who, requestedId, undefined, neededRange(range), {
+				const all = await openExcerpts(this.#opener, who, requestedId, neededRange(range), {
 					clock: "server",
 					clockOffsets,
 				});

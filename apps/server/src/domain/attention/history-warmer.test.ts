@@ -10,8 +10,8 @@ function start() {
 	const registry = new Registry<SensorRecord>();
 	const read: string[] = [];
 	let fails = false;
-	const reader = {
-		read: async ({ attributeId, fromMs, sensorId, toMs }: HistoryQuery) => {
+	const history = {
+		warm: async ({ attributeId, fromMs, sensorId, toMs }: HistoryQuery) => {
 			read.push(`${sensorId} ${attributeId} ${toMs - fromMs}`);
 			if (fails) throw new Error("the database is away");
 		},
@@ -28,7 +28,7 @@ function start() {
 			clock_offset_ms: null,
 		};
 	}
-	const warmer = new HistoryWarmer({ clock, registry, reader });
+	const warmer = new HistoryWarmer({ clock, history, registry });
 	return { clock, fail: (now: boolean) => (fails = now), read, warmer };
 }
 

@@ -1,7 +1,7 @@
 import { HOUR_MS } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import type { SeedWarmer } from "../../bio/predictive-load-balancer.ts";
-import type { HistoryQuery } from "../../storage/history/read/history-reader.ts";
+import type { HistoryPart } from "../../storage/history/part.ts";
 import type { Registry } from "../sensor-index/registry.ts";
 import type { SensorRecord } from "../sensor-index/sensor-record.ts";
 
@@ -9,7 +9,7 @@ import type { SensorRecord } from "../sensor-index/sensor-record.ts";
 export interface HistoryWarmerContext {
 	readonly clock: Clock;
 	readonly registry: Registry<SensorRecord>;
-	readonly reader: { read(query: HistoryQuery): Promise<unknown> };
+	readonly history: Pick<HistoryPart, "warm">;
 }
 
 /** Length of the time range that a sensor's chart view (lens) shows initially, in ms. */
@@ -63,13 +63,13 @@ export class HistoryWarmer implements SeedWarmer {
 	}
 
 	async #read(sensorId: string): Promise<void> {
-		const { clock, reader, registry } = this.#context;
+		const { clock, history, registry } = this.#context;
 		const record = registry.lookup(sensorId);
 		const live = Array.from(record?.store?.values() ?? [], ({ id }) => id);
 		const known = record?.lastSummary?.attributes.map(({ attribute_id }) => attribute_id) ?? [];
 		const toMs = clock.now();
 		for (const attributeId of live.length > 0 ? live : known) {
-			await reader.read({ sensorId, attributeId, fromMs: toMs - RANGE_MS, toMs, maxPoints: POINTS });
+			await history.warm({ sensorId, attributeId, fromMs: toMs - RANGE_MS, toMs, maxPoints: POINTS });
 		}
 	}
 

@@ -2,38 +2,21 @@ import {
 	type ExportedNote,
 	type ExportedSignal,
 	type ExportFormat,
-	type SamplePage,
 	WRITERS,
 	withCorrectedBeats,
-	withEvenTimes,
 } from "@sensocto/formats";
-import { phrase, SensoctoError, typeOfAttribute } from "@sensocto/protocol";
+import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
-import { knowsSignal } from "../../policy/computed-values.ts";
-import { clipRanges, intersectRanges, type ReadableRange } from "../../policy/grants.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";
-import { may, readableRanges } from "../../policy/may.ts";
-import type { AuditLog } from "../../storage/audit/audit-log.ts";
-import type { HistoryReader } from "../../storage/history/read/history-reader.ts";
-import type { TimeRange } from "../../storage/history/read/stored-hours.ts";
-import { isScalar } from "../../storage/history/read/stored-series.ts";
-import {
-	ALL_TIME,
-	firstTime,
-	readSignal,
-	type StoredSignal,
-} from "../../storage/history/read/stored-signals.ts";
-import type { SensorStore } from "../../storage/history/sensor-store.ts";
+import { excerptOf } from "../reading/excerpt.ts";
+import { firstTime, type Signal, type TimeRange } from "../reading/signal.ts";
+import type { SignalOpener } from "../reading/signal-opener.ts";
 import type { Annotations } from "../rooms/annotations/annotations.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
-import type { Registry } from "../sensor-index/registry.ts";
-import type { SensorIdResolver } from "../sensor-index/sensor-id-resolver.ts";
-import type { SensorRecord } from "../sensor-index/sensor-record.ts";
 import { writeOnThread } from "./export-thread.ts";
 import { peopleNames } from "./people-names.ts";
-import { SignalCatalogue } from "./signal-catalogue.ts";
 import { inTimeSlices } from "./sliced-signal.ts";
 import { RATE_SAMPLES, statedRateHz } from "./stated-rate.ts";
 
@@ -49,25 +32,6 @@ const MAX_SCALAR_PAGE_SAMPLES = 200_000;
 
 /** The formats that collect and sort all events before they write, which would block the main thread. */
 const ON_THREAD: ReadonlySet<ExportFormat> = new Set(["bids", "events"]);
-
-interface ReadOptions {
-	/** The clock of the time range. The samples always have device times. */
-	readonly clock?: "device" | "server";
-	/** The clock offsets of that time in ms, by sensor id. Default: each sensor's latest. */
-	readonly clockOffsets?: ReadonlyMap<string, number> | undefined;
-	readonly pageSamples?: number;
-	/** Whether the audit log records the read. Only work whose results no one receives may turn this off. Default: true. */
-	readonly isAudited?: boolean;
-	/** Shares the lookups of a request that reads many times. See {@link Exports.catalogue}. */
-	readonly catalogue?: SignalCatalogue | undefined;
-}
-
-/** A signal, and the source of its samples. */
-export interface OpenedSignal extends ExportedSignal {
-	readonly seriesId: number;
-	/** The requested device times that the caller may read, in order. */
-	readonly ranges: readonly TimeRange[];
-}
 
 /** The content and format of an export. */
 export interface ExportRequest {
@@ -87,29 +51,22 @@ export interface ExportRequest {
 	readonly isCheck: boolean;
 }
 
-/** A stored signal, and the device times that the caller may read. */
-interface Readable {
-	readonly signal: StoredSignal;
-	readonly offsetMs: number | null;
-	readonly ranges: readonly ReadableRange[];
+/** A signal, and the device times to export. */
+interface Selection {
+	readonly signal: Signal;
+	readonly ranges: readonly TimeRange[];
 }
 
 /** Dependencies of {@link Exports}. */
 export interface ExportsContext {
 	readonly clock: Clock;
-	readonly audit: Pick<AuditLog, "recordCopy" | "recordRead">;
 	readonly database: DatabaseRef;
-	readonly reader: HistoryReader;
-	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
+	readonly opener: SignalOpener;
 	readonly ownership: Pick<Ownership, "resource">;
-	readonly idResolver: Pick<SensorIdResolver, "resolveForReading">;
-	readonly stored: Pick<SensorStore, "find">;
-	/** Resolves once all samples ingested so far are stored. */
-	readonly settled: () => Promise<void>;
 	readonly annotations: Pick<Annotations, "ofSensor">;
 }
 
-/** Exports stored signals to files, for callers who may see them. */
+/** Writes signals to files. */
 export class Exports {
 	readonly #context: ExportsContext;
 
@@ -135,14 +92,16 @@ export class Exports {
 			sensorIds,
 		}: ExportRequest,
 	): Promise<AsyncGenerator<string | Uint8Array>> {
-		const { clock, idResolver } = this.#context;
-		const { found, offsets } = await this.#find(who, sensorIds, attributeIds);
+		const { clock, opener } = this.#context;
+		const sensors = await opener.openSensors(who, sensorIds, { attributeIds, isAudited: false });
+		const found = sensors.flatMap(({ signals }) => signals.map((signal) => ({ signal, ranges: [range] })));
 		if (found.length === 0)
 			throw new SensoctoError("nothing_to_export", { received: phrase`These sensors have no stored data` });
-		const stored = await this.#forFile(found, range);
+		const stored = await forFile(found);
 		const signals = isCorrected ? stored.map(withCorrectedBeats) : stored;
+		const offsets = new Map(sensors.map(({ id, storedOffsetMs }) => [id, storedOffsetMs ?? 0]));
 		const notes = await this.#notesOf(who, offsets, range);
-		const participants = new Map([...labels].map(([id, to]) => [idResolver.resolveForReading(who, id), to]));
+		const participants = new Map(sensors.map(({ id, requestedId }) => [id, labels.get(requestedId)]));
 		const people = format === "bids" ? await this.#peopleOf(who, [...offsets.keys()]) : [];
 		const exported = { signals, notes, participants, people, keepsDetails, nowMs: clock.now() };
 		const { write, writeBytes = write } = WRITERS[format];
@@ -155,53 +114,10 @@ export class Exports {
 			await chunks.return(undefined);
 			return chunks;
 		}
-		for (const sensorId of offsets.keys())
-			this.#context.audit.recordCopy(who, this.#context.ownership.resource(sensorId), "export", { format });
+		// Two requested ids can resolve to one sensor.
+		for (const sensor of new Map(sensors.map((each) => [each.id, each])).values())
+			sensor.logCopy("export", { format });
 		return resumed(first, chunks);
-	}
-
-	/**
-	 * Opens one or all stored signals of a sensor for analysis, under the same permissions as an export. A waveform that
-	 * was stamped in packets gets even times.
-	 * @throws SensoctoError `sensor_not_found`, `attribute_not_found`, `history_not_shared`, `storage_unavailable`
-	 */
-	async read(
-		who: Identity,
-		sensorId: string,
-		attributeId: string | undefined,
-		range: TimeRange,
-		{
-			catalogue,
-			clock = "device",
-			clockOffsets,
-			isAudited = true,
-			pageSamples = MAX_PAGE_SAMPLES,
-		}: ReadOptions = {},
-	): Promise<OpenedSignal[]> {
-		const { audit, ownership } = this.#context;
-		const { found, offsets } = await this.#find(
-			who,
-			[sensorId],
-			attributeId === undefined ? undefined : [attributeId],
-			clockOffsets,
-			catalogue,
-		);
-		if (isAudited) for (const id of offsets.keys()) audit.recordRead(who, ownership.resource(id));
-		return found.map((readable) => {
-			const shiftMs = clock === "server" ? Math.round(readable.offsetMs ?? 0) : 0;
-			const signal = this.#exported(
-				readable,
-				{ from: range.from - shiftMs, to: range.to - shiftMs },
-				pageSamples,
-			);
-			if (!typeOfAttribute(readable.signal).waveform) return signal;
-			return { ...signal, read: () => withEvenTimes(signal.read(), signal.rateHz) };
-		});
-	}
-
-	/** Returns a new catalogue for the reads of one request. Each read still checks the permissions. */
-	catalogue(): SignalCatalogue {
-		return new SignalCatalogue(this.#context);
 	}
 
 	/**
@@ -213,40 +129,22 @@ export class Exports {
 	async readSelected(
 		who: Identity,
 		sensorIds: readonly string[],
-		select: (sensorId: string, clockOffsetMs: number) => readonly ReadableRange[],
+		select: (sensorId: string, clockOffsetMs: number) => readonly TimeRange[],
 		clockOffsets: ReadonlyMap<string, number>,
 	): Promise<ExportedSignal[]> {
 		if (sensorIds.length === 0) return [];
-		// A sensor has no row before its first samples are stored. The first query fails if the database is down.
-		await this.#context.stored.find(sensorIds.slice(0, 1));
-		await this.#context.settled();
-		const stored = await this.#context.stored.find(sensorIds);
-		const existing = stored.map(({ sensorId }) => sensorId);
-		if (existing.length === 0) return [];
-		const { found } = await this.#find(who, existing, undefined, clockOffsets);
-		const selected: Readable[] = [];
-		for (const { offsetMs, ranges: readable, signal } of found) {
-			const ranges = intersectRanges(readable, select(signal.sensor_id, Math.round(offsetMs ?? 0)));
-			if ((await firstTime(this.#context.reader, signal, ranges)) !== undefined)
-				selected.push({ signal, offsetMs, ranges });
+		const { opener } = this.#context;
+		const catalogue = opener.catalogue();
+		await catalogue.preload(sensorIds);
+		const selected: Selection[] = [];
+		for (const id of sensorIds) {
+			const sensor = await opener.openForCopy(who, id, { catalogue, clockOffsets });
+			if (sensor === undefined) continue;
+			const ranges = select(sensor.id, Math.round(sensor.storedOffsetMs ?? 0));
+			for (const signal of sensor.signals)
+				if ((await firstTime(signal, ranges)) !== undefined) selected.push({ signal, ranges });
 		}
-		return (await this.#forFile(selected, ALL_TIME)).map(withCorrectedBeats).map(inTimeSlices);
-	}
-
-	/** Opens the signals of one file, with the rates that it may state. */
-	async #forFile(found: readonly Readable[], range: TimeRange): Promise<ExportedSignal[]> {
-		if (found.length > MAX_SIGNALS)
-			throw new SensoctoError("nothing_to_export", {
-				received: phrase`A file can contain at most ${MAX_SIGNALS} signals, but ${found.length} were selected`,
-			});
-		const signals: ExportedSignal[] = [];
-		for (const readable of found) {
-			const maxSamples = isScalar(readable.signal) ? MAX_SCALAR_PAGE_SAMPLES : MAX_PAGE_SAMPLES;
-			const pageSamples = Math.min(maxSamples, Math.floor(PAGE_SAMPLES / found.length));
-			const rateHz = await statedRateHz(this.#exported(readable, range, RATE_SAMPLES, true));
-			signals.push({ ...this.#exported(readable, range, pageSamples, true), rateHz });
-		}
-		return signals;
+		return (await forFile(selected)).map(withCorrectedBeats).map(inTimeSlices);
 	}
 
 	/** Returns the names of the caller and of the sensors' owners. */
@@ -257,75 +155,6 @@ export class Exports {
 			database,
 			ids.flatMap((id) => id ?? []),
 		);
-	}
-
-	/** Returns the requested signals that the caller may read, and the clock offsets of their sensors. */
-	async #find(
-		who: Identity,
-		sensorIds: readonly string[],
-		attributeIds: ExportRequest["attributeIds"],
-		clockOffsets?: ReadonlyMap<string, number>,
-		catalogue = new SignalCatalogue(this.#context),
-	): Promise<{ found: Readable[]; offsets: Map<string, number> }> {
-		const found: Readable[] = [];
-		const offsets = new Map<string, number>();
-		await catalogue.settle();
-		for (const requestedId of sensorIds) {
-			const signals = await this.#signalsOf(who, requestedId, attributeIds, catalogue);
-			const [first] = signals;
-			if (first === undefined) continue;
-			const recordedMs = clockOffsets?.get(first.sensor_id);
-			const offsetMs = recordedMs ?? (await catalogue.sensor(first.sensor_id))?.clockOffsetMs ?? null;
-			const { ownership, registry } = this.#context;
-			const ranges = readableRanges(
-				who,
-				ownership.resource(first.sensor_id),
-				recordedMs ?? registry.lookup(first.sensor_id)?.clockOffsetMs ?? offsetMs ?? 0,
-			);
-			if (ranges.length === 0) throw new SensoctoError("history_not_shared");
-			for (const signal of signals)
-				if (await this.#knows(who, signal, ranges, catalogue)) found.push({ signal, offsetMs, ranges });
-			offsets.set(first.sensor_id, offsetMs ?? 0);
-		}
-		const missing = attributeIds?.find((id) => found.every(({ signal }) => signal.attribute_id !== id));
-		if (missing !== undefined) throw new SensoctoError("attribute_not_found", { attribute_id: missing });
-		return { found, offsets };
-	}
-
-	/** Whether the caller may learn that a signal exists. The checks that need a query come last. */
-	async #knows(
-		who: Identity,
-		signal: StoredSignal,
-		ranges: readonly ReadableRange[],
-		catalogue: SignalCatalogue,
-	): Promise<boolean> {
-		const { attribute_id, sensor_id } = signal;
-		const knowsWith = (lastMs?: number): boolean =>
-			knowsSignal(who, this.#context.ownership.resource(sensor_id), attribute_id, lastMs);
-		if (knowsWith()) return true;
-		const sensor = await catalogue.sensor(sensor_id);
-		const last = sensor?.attributes.find(({ attributeId }) => attributeId === attribute_id)?.last;
-		return knowsWith(last?.timestamp) || catalogue.hasSamples(signal, clipRanges(ranges, ALL_TIME));
-	}
-
-	async #signalsOf(
-		who: Identity,
-		requestedId: string,
-		attributeIds: ExportRequest["attributeIds"],
-		catalogue: SignalCatalogue,
-	): Promise<readonly StoredSignal[]> {
-		const { ownership, idResolver } = this.#context;
-		const sensorId = idResolver.resolveForReading(who, requestedId);
-		const notFound = () => new SensoctoError("sensor_not_found", { sensor_id: requestedId });
-		if (!may(who, "see past", ownership.resource(sensorId))) throw notFound();
-		const signals = await catalogue.signals(sensorId, attributeIds);
-		if (
-			signals.length === 0 &&
-			this.#context.registry.lookup(sensorId) === undefined &&
-			attributeIds === undefined
-		)
-			throw notFound();
-		return signals;
 	}
 
 	/**
@@ -358,47 +187,25 @@ export class Exports {
 		}
 		return [...notes.values()].sort((a, b) => a.atMs - b.atMs);
 	}
+}
 
-	#exported(
-		{ offsetMs: clockOffsetMs, ranges, signal }: Readable,
-		requested: TimeRange,
-		pageSamples: number,
-		isCounted = false,
-	): OpenedSignal {
-		const { reader, registry } = this.#context;
-		const { attribute_id: attributeId, attribute_type: attributeType, stride, value_kind } = signal;
-		const type = typeOfAttribute(signal);
-		const readable = clipRanges(ranges, requested);
-		const isVector = value_kind !== "jsonb" && type.shape === "vector";
-		return {
-			seriesId: signal.series_id,
-			ranges: readable,
-			sensorId: signal.sensor_id,
-			sensorName: registry.lookup(signal.sensor_id)?.name ?? signal.sensor_name,
-			attributeId,
-			attributeType,
-			displayName: signal.display_name,
-			unit: signal.unit,
-			rateHz: signal.sampling_rate_hz,
-			provenance: signal.provenance,
-			source: signal.source,
-			clockOffsetMs,
-			precision: value_kind === "jsonb" ? "json" : value_kind === "float4" ? 32 : 64,
-			fields: isVector
-				? Array.from({ length: stride }, (_, index) => {
-						const { name = `value_${index}`, unit = null } = type.fields[index] ?? {};
-						return { name, unit };
-					})
-				: [],
-			corrections: signal.corrections.filter((each) =>
-				readable.some(({ from, to }) => each.to >= from && each.from <= to),
-			),
-			async *read() {
-				for (const range of readable)
-					yield* readSignal(reader, signal, range, pageSamples, isCounted) as AsyncGenerator<SamplePage>;
-			},
-		};
+/** Prepares the signals of one file, with the rates that it may state. */
+async function forFile(selected: readonly Selection[]): Promise<ExportedSignal[]> {
+	if (selected.length > MAX_SIGNALS)
+		throw new SensoctoError("nothing_to_export", {
+			received: phrase`A file can contain at most ${MAX_SIGNALS} signals, but ${selected.length} were selected`,
+		});
+	const signals: ExportedSignal[] = [];
+	for (const { ranges, signal } of selected) {
+		const { fields, precision } = await signal.describe();
+		const isScalar = precision !== "json" && fields.length <= 1;
+		const maxSamples = isScalar ? MAX_SCALAR_PAGE_SAMPLES : MAX_PAGE_SAMPLES;
+		const pageSamples = Math.min(maxSamples, Math.floor(PAGE_SAMPLES / selected.length));
+		const inPagesOf = (samples: number) => excerptOf(signal, ranges, { samples, isStrict: true });
+		const rateHz = await statedRateHz(await inPagesOf(RATE_SAMPLES));
+		signals.push({ ...(await inPagesOf(pageSamples)), rateHz });
 	}
+	return signals;
 }
 
 /** Yields `first` and then the remaining chunks, letting other work run between time slices. */

@@ -73,7 +73,7 @@ export function practicePart({ clock, log, parts }: Base, dependencies: Dependen
 		store,
 	});
 	const progress = new PersonProgress({ ...context, access, results });
-	const summaries = new ProgressSummaries({ clock, exports: context.exports, progress });
+	const summaries = new ProgressSummaries({ clock, opener: context.opener, progress });
 	const people = new HostedPeople({
 		access,
 		attendees,

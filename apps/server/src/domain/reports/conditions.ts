@@ -7,6 +7,7 @@ import { Threads } from "../../infrastructure/threads.ts";
 import { type Identity, personOf, withListedIds } from "../../policy/identity.ts";
 import { type PageCalls, type SignalInfo, servePages, withPages } from "../exports/signal-pages.ts";
 import type { ImportStore } from "../imports/import-store.ts";
+import { openExcerpts } from "../reading/excerpt.ts";
 import type { Annotations } from "../rooms/annotations/annotations.ts";
 import { hasEvents, MAX_EVENTS, type NamedEvent, phasesOf, readEvents } from "./event-phases.ts";
 import { LEAD_IN_MS, unlessMissing } from "./member-signals.ts";
@@ -69,21 +70,21 @@ const threads = new Threads<Job, Calls, Result>(import.meta.url, "analyses", asy
 const iso = (ms: number): string => new Date(ms).toISOString();
 
 /** Dependencies of {@link conditionReport}. */
-export interface ConditionsContext extends Pick<ReportsContext, "exports"> {
+export interface ConditionsContext extends Pick<ReportsContext, "opener"> {
 	readonly annotations: Pick<Annotations, "ofSensor">;
 	readonly imports: Pick<ImportStore, "sensorsOfSameFile">;
 }
 
 /** Measures sensors in the phases that events mark. The caller must be allowed to export the sensors and the events. */
 export async function conditionReport(
-	{ annotations, exports, imports }: ConditionsContext,
+	{ annotations, imports, opener }: ConditionsContext,
 	who: Identity,
 	query: ConditionQuery,
 	range: TimeRange,
 ): Promise<ConditionReport> {
 	const { attribute, markers = [], sensors } = query;
 	const read = (id: string, within = range) =>
-		exports.read(withListedIds(who), id, undefined, within, { clock: "server" });
+		openExcerpts(opener, withListedIds(who), id, within, { clock: "server" });
 	const eventsOf = (signals: ExportedSignal[]) => signals.filter((each) => hasEvents(each, attribute));
 	const report: ConditionReport = { events: [], rows: [] };
 	for (const [index, id] of sensors.entries()) {

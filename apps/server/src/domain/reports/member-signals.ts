@@ -1,8 +1,9 @@
 import { rangeOf } from "@sensocto/formats/results";
 import type { SensoctoError } from "@sensocto/protocol";
 import { type Identity, withListedIds } from "../../policy/identity.ts";
-import type { Exports, OpenedSignal } from "../exports/exports.ts";
-import type { SignalCatalogue } from "../exports/signal-catalogue.ts";
+import { type Excerpt, openExcerpts } from "../reading/excerpt.ts";
+import type { SignalCatalogue } from "../reading/signal-catalogue.ts";
+import type { SignalOpener } from "../reading/signal-opener.ts";
 import type { Attendance } from "./subjects.ts";
 
 /** Signal that is read before the start, so that the detectors are ready in the first phase, in ms. */
@@ -11,31 +12,30 @@ export const LEAD_IN_MS = 45_000;
 /** The caller of a request, and the lookups that its reads share. */
 export interface Reader {
 	readonly who: Identity;
-	/** Without a catalogue, each read makes its own lookups. */
-	readonly catalogue: SignalCatalogue | undefined;
+	readonly catalogue: SignalCatalogue;
 	/** False if no one receives the results. */
 	readonly isAudited: boolean;
 }
 
 /** Returns the reader of one request. */
-export const readerOf = (exports: Partial<Pick<Exports, "catalogue">>, who: Identity): Reader => ({
+export const readerOf = (opener: SignalOpener, who: Identity): Reader => ({
 	who,
-	catalogue: exports.catalogue?.(),
+	catalogue: opener.catalogue(),
 	isAudited: true,
 });
 
 /** Opens the signals of a person in a session. Leaves out a sensor that has been deleted, has stored nothing or is no longer shared. */
 export async function memberSignals(
-	exports: Pick<Exports, "read">,
+	opener: SignalOpener,
 	{ catalogue, isAudited, who }: Reader,
 	{ member, subject }: Attendance,
 	clockOffsets: ReadonlyMap<string, number> | undefined,
-): Promise<OpenedSignal[]> {
+): Promise<Excerpt[]> {
 	const { from, to } = rangeOf(subject.outline);
 	const range = { from: from - LEAD_IN_MS, to };
 	const options = { catalogue, clock: "server", clockOffsets, isAudited } as const;
 	const read = (id: string) =>
-		exports.read(withListedIds(who), id, undefined, range, options).catch(unlessMissing);
+		openExcerpts(opener, withListedIds(who), id, range, options).catch(unlessMissing);
 	return (await Promise.all(member.sensors.map(read))).flat();
 }
 

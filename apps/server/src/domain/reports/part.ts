@@ -3,7 +3,7 @@ import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { type Base, worker } from "../../part.ts";
 import type { Identity } from "../../policy/identity.ts";
 import type { AnalysisPart } from "../analysis/part.ts";
-import type { ExportsPart } from "../exports/part.ts";
+import type { ReadingPart } from "../reading/part.ts";
 import type { RecordingsPart } from "../recordings/part.ts";
 import type { SessionsPart } from "../recordings/sessions/part.ts";
 import type { RoomsPart } from "../rooms/part.ts";
@@ -21,7 +21,7 @@ interface Dependencies {
 	readonly analysis: AnalysisPart;
 	readonly cluster: Pick<ClusterPart, "isLeader">;
 	readonly database: DatabasePart;
-	readonly exports: ExportsPart;
+	readonly reading: ReadingPart;
 	readonly sensorIndex: SensorIndexPart;
 	readonly recordings: RecordingsPart;
 	readonly rooms: RoomsPart;
@@ -31,7 +31,7 @@ interface Dependencies {
 /** Reports: the results of a session or recording, per person and phase. */
 export function reportsPart(
 	{ clock, log, parts }: Base,
-	{ accounts, analysis, cluster, database, exports, sensorIndex, recordings, rooms, sessions }: Dependencies,
+	{ accounts, analysis, cluster, database, reading, sensorIndex, recordings, rooms, sessions }: Dependencies,
 ) {
 	const access = new ReportAccess({
 		clock,
@@ -45,19 +45,18 @@ export function reportsPart(
 		store: rooms.store,
 	});
 	const { synchrony } = analysis;
-	const context = { synchrony, annotations: rooms.annotations, exports: exports.signals };
+	const context = { synchrony, annotations: rooms.annotations, opener: reading.opener };
 	const { rows } = recordings.recordings;
 	const results = new SessionResults({
 		...context,
 		database: database.ref,
 		log,
-		reads: database.reads,
 		rows,
 	});
 	const reports = new Reports({ ...context, access, results });
 	const filler = new ResultsFiller({
 		clock,
-		exports: exports.signals,
+		opener: reading.opener,
 		isLeader: cluster.isLeader,
 		log,
 		results,

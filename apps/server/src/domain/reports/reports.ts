@@ -4,7 +4,7 @@ import { HOUR_MS, phrase, SensoctoError, SYNCHRONY_KINDS, type SynchronyKind } f
 import type { Comparison, Report } from "@sensocto/protocol/schemas";
 import type { Identity } from "../../policy/identity.ts";
 import type { SynchronyAnalyser } from "../analysis/synchrony-analyser.ts";
-import type { Exports } from "../exports/exports.ts";
+import type { SignalOpener } from "../reading/signal-opener.ts";
 import { COMPARED_TYPES } from "../synchrony/phase-input.ts";
 import { groupResults, partsOf } from "./group-results.ts";
 import { memberSignals, type Reader, readerOf } from "./member-signals.ts";
@@ -25,7 +25,7 @@ const COARSE = { aboveMs: 20 * 60_000, stepMs: 30_000 };
 /** Dependencies of {@link Reports}. */
 export interface ReportsContext {
 	readonly access: ReportAccess;
-	readonly exports: Pick<Exports, "read"> & Partial<Pick<Exports, "catalogue">>;
+	readonly opener: SignalOpener;
 	/** A script that scores reports of synthetic people has no database, and so no stored results. */
 	readonly results?: Pick<SessionResults, "lookUp">;
 	readonly synchrony: Pick<SynchronyAnalyser, "analyse">;
@@ -67,7 +67,7 @@ export class Reports {
 				received: phrase`A report of these sensors can cover at most ${Math.floor(hours * 60)} minutes`,
 			});
 
-		const reader = readerOf(this.#context.exports, who);
+		const reader = readerOf(this.#context.opener, who);
 		const step_ms = stepOf(to - from, MAX_STEPS.report);
 		const measured = (only === "synchrony" ? [] : shown).map((member) => ({ subject, member }));
 		const compared = only === "people" ? [] : this.#synchrony(reader, group, subject);
@@ -106,7 +106,7 @@ export class Reports {
 			subject,
 			member: findMember(subject.members, personId),
 		}));
-		const analysed = await this.#analyse(readerOf(this.#context.exports, who), attendances, {
+		const analysed = await this.#analyse(readerOf(this.#context.opener, who), attendances, {
 			detrend,
 			step_ms,
 		});
@@ -121,12 +121,12 @@ export class Reports {
 		attendances: readonly Attendance[],
 		options: ResultOptions,
 	): Promise<Analysed[]> {
-		const { access, exports, results } = this.#context;
+		const { access, opener, results } = this.#context;
 		if (results !== undefined) return getAll(await results.lookUp(reader, attendances, options));
 		const all: Analysed[] = [];
 		for (const attendance of attendances) {
 			const clockOffsets = await access.clockOffsets(attendance.subject);
-			const signals = await memberSignals(exports, reader, attendance, clockOffsets);
+			const signals = await memberSignals(opener, reader, attendance, clockOffsets);
 			all.push(await analyseUncached(reader, attendance, signals, options));
 		}
 		return all;
@@ -137,12 +137,12 @@ export class Reports {
 		const { outline } = subject;
 		const range = rangeOf(outline);
 		const stepMs = range.to - range.from > COARSE.aboveMs ? COARSE.stepMs : undefined;
-		const { access, exports } = this.#context;
+		const { access, opener } = this.#context;
 		const clockOffsets = await access.clockOffsets(subject);
 		const members: ExportedSignal[][] = [];
 		if (group.length > 1)
 			for (const member of group)
-				members.push(await memberSignals(exports, reader, { subject, member }, clockOffsets));
+				members.push(await memberSignals(opener, reader, { subject, member }, clockOffsets));
 		const compare = async (kind: SynchronyKind): Promise<Report["synchrony"]> => {
 			const sensorIds: string[] = [];
 			for (const signals of members) {

@@ -4,7 +4,7 @@ import type { DatabaseLogger } from "../../infrastructure/database/database.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { Job, type Pace, unpaced } from "../../infrastructure/job.ts";
 import { UNRESTRICTED } from "../../policy/identity.ts";
-import type { Exports } from "../exports/exports.ts";
+import type { SignalOpener } from "../reading/signal-opener.ts";
 import type { RecordingRows } from "../recordings/recording-rows.ts";
 import type { Sessions } from "../recordings/sessions/sessions.ts";
 import { readerOf } from "./member-signals.ts";
@@ -26,7 +26,7 @@ const ID_RANGE = { min: "00000000-0000-0000-0000-000000000000", max: "ffffffff-f
 /** Dependencies of {@link ResultsFiller}. */
 export interface ResultsFillerContext {
 	readonly clock: Clock;
-	readonly exports: Pick<Exports, "catalogue">;
+	readonly opener: SignalOpener;
 	readonly isLeader: () => boolean;
 	readonly log: DatabaseLogger;
 	readonly results: Pick<SessionResults, "lookUp">;
@@ -78,7 +78,7 @@ export class ResultsFiller implements Worker {
 
 	async #fill(sessionIds: readonly string[], pace: Pace): Promise<number> {
 		if (sessionIds.length === 0) return 0;
-		const { clock, exports, results, sessions } = this.#context;
+		const { clock, opener, results, sessions } = this.#context;
 		const lookups = await pace(async () => {
 			const subjects = (await sessions.withIds(UNRESTRICTED, sessionIds)).map((session) =>
 				subjectOf(session, clock.now()),
@@ -86,7 +86,7 @@ export class ResultsFiller implements Worker {
 			const attendances = subjects
 				.filter((subject) => isPacedSession(subject) || isRestingReading(subject))
 				.flatMap((subject) => subject.members.map((member) => ({ subject, member })));
-			return results.lookUp({ ...readerOf(exports, UNRESTRICTED), isAudited: false }, attendances, SUMMARY);
+			return results.lookUp({ ...readerOf(opener, UNRESTRICTED), isAudited: false }, attendances, SUMMARY);
 		});
 		const missing = lookups.filter(({ isReady }) => !isReady);
 		for (const lookup of missing) await pace(lookup.get);

@@ -2,12 +2,12 @@ import { createHash } from "node:crypto";
 import { isReported, rangeOf } from "@sensocto/formats/results";
 import { sql } from "kysely";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
-import type { Reads } from "../../infrastructure/database/replica/reads.ts";
 import { ownCodeHash } from "../../infrastructure/own-code.ts";
 import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
 import { version } from "../../infrastructure/version.ts";
-import { type HourRevision, readRevisions } from "../../storage/history/read/revisions.ts";
-import type { Exports, OpenedSignal } from "../exports/exports.ts";
+import type { Excerpt } from "../reading/excerpt.ts";
+import type { Revision } from "../reading/signal-catalogue.ts";
+import type { SignalOpener } from "../reading/signal-opener.ts";
 import type { RecordingRows } from "../recordings/recording-rows.ts";
 import { isFeelingSignal } from "../recordings/sessions/feeling-signals.ts";
 import { LEAD_IN_MS, memberSignals, type Reader } from "./member-signals.ts";
@@ -17,9 +17,8 @@ import type { Attendance } from "./subjects.ts";
 /** Dependencies of {@link SessionResults}. */
 export interface SessionResultsContext {
 	readonly database: DatabaseRef;
-	readonly exports: Pick<Exports, "read">;
+	readonly opener: SignalOpener;
 	readonly log: { debug(fields: object, message: string): void };
-	readonly reads: Pick<Reads, "use">;
 	readonly rows: Pick<RecordingRows, "clockOffsets">;
 }
 
@@ -35,8 +34,9 @@ export interface Lookup {
 
 /** The sources of a reader's results. */
 interface Sources extends Attendance {
-	readonly signals: readonly OpenedSignal[];
-	readonly hours: readonly HourRevision[];
+	readonly signals: readonly Excerpt[];
+	readonly seriesIds: readonly number[];
+	readonly hours: Revision["hours"];
 }
 
 /** The columns that identify stored results. */
@@ -100,13 +100,13 @@ export class SessionResults {
 	}
 
 	async #sourcesOf(reader: Reader, attendances: readonly Attendance[]): Promise<Sources[]> {
-		const { exports, rows } = this.#context;
+		const { opener, rows } = this.#context;
 		const offsets = await rows.clockOffsets(attendances.map(({ subject }) => subject.outline.id));
-		await reader.catalogue?.preload(attendances.flatMap(({ member }) => member.sensors));
-		const opened: OpenedSignal[][] = [];
+		await reader.catalogue.preload(attendances.flatMap(({ member }) => member.sensors));
+		const opened: Excerpt[][] = [];
 		for (const attendance of attendances) {
 			const signals = await memberSignals(
-				exports,
+				opener,
 				reader,
 				attendance,
 				offsets.get(attendance.subject.outline.id),
@@ -114,29 +114,20 @@ export class SessionResults {
 			opened.push(signals.filter(isAnalysed));
 			await yieldIfBusy();
 		}
-		const hours = await this.#hoursOf(opened.flat());
+		const revisions = await reader.catalogue.revisions(opened.flat());
 		return attendances.map((attendance, index) => {
 			const signals = opened[index]!;
-			return { ...attendance, signals, hours: signals.flatMap((signal) => hours.get(signal) ?? []) };
+			const own = signals.map((signal) => revisions.get(signal)!);
+			const seriesIds = own.map(({ seriesId }) => seriesId);
+			return { ...attendance, seriesIds, signals, hours: own.flatMap(({ hours }) => hours) };
 		});
 	}
 
-	/** Reads from a database server that has all of the sensors' samples, so that a revision is never newer than they are. */
-	async #hoursOf(signals: readonly OpenedSignal[]): Promise<Map<OpenedSignal, HourRevision[]>> {
-		const readable = signals.filter(({ ranges }) => ranges.length > 0);
-		if (readable.length === 0) return new Map();
-		const extents = readable.map(({ ranges, seriesId }) => ({
-			seriesId,
-			from: ranges[0]!.from,
-			to: ranges.at(-1)!.to,
-		}));
-		const sensorIds = [...new Set(readable.map(({ sensorId }) => sensorId))];
-		const revisions = await this.#context.reads.use((client) => readRevisions(client, extents), sensorIds);
-		return new Map(readable.map((signal, index) => [signal, revisions[index]!]));
-	}
-
 	/** Returns undefined if the results are not worth storing. */
-	#keyOf({ hours, signals, subject: { outline } }: Sources, options: ResultOptions): Key | undefined {
+	#keyOf(
+		{ hours, seriesIds, signals, subject: { outline } }: Sources,
+		options: ResultOptions,
+	): Key | undefined {
 		if (outline.is_running || hours.length === 0) return undefined;
 		this.#build ??= `${version()} ${ownCodeHash()}`;
 		const { from, to } = rangeOf(outline);
@@ -147,8 +138,18 @@ export class SessionResults {
 		const described = signals.map(({ displayName: _, sensorName: __, ...signal }) => signal);
 		return {
 			session_id: outline.id,
-			variant: hashOf([options, signals.map(({ seriesId }) => seriesId), isWhole]),
-			fingerprint: hashOf([this.#build, options, outline.id, from, to, outline.phases, described, hours]),
+			variant: hashOf([options, seriesIds, isWhole]),
+			fingerprint: hashOf([
+				this.#build,
+				options,
+				outline.id,
+				from,
+				to,
+				outline.phases,
+				described,
+				seriesIds,
+				hours,
+			]),
 		};
 	}
 
@@ -165,7 +166,7 @@ export class SessionResults {
 		return new Map(rows.map(({ fingerprint, results }) => [fingerprint, results]));
 	}
 
-	async #store(key: Key, hours: readonly HourRevision[], analysed: Analysed): Promise<void> {
+	async #store(key: Key, hours: Revision["hours"], analysed: Analysed): Promise<void> {
 		const { database, log } = this.#context;
 		const source_hours = hours.map(({ hour, seriesId }) => `${seriesId} ${hour / 1_000}`);
 		const row = { ...key, source_hours, results: JSON.stringify(analysed) };
@@ -183,13 +184,13 @@ export class SessionResults {
 	}
 }
 
-const isAnalysed = (signal: OpenedSignal): boolean => isReported(signal) || isFeelingSignal(signal);
+const isAnalysed = (signal: Excerpt): boolean => isReported(signal) || isFeelingSignal(signal);
 
 /** Analyses a person's signals without looking up or storing the results. */
 export async function analyseUncached(
 	{ who }: Reader,
 	{ member, subject }: Attendance,
-	opened: readonly OpenedSignal[],
+	opened: readonly Excerpt[],
 	options: ResultOptions,
 ): Promise<Analysed> {
 	const signals = opened.filter(isAnalysed);

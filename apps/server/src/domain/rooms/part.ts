@@ -11,11 +11,10 @@ import type { AuditPart } from "../../storage/audit/part.ts";
 import type { Blob } from "../../storage/blobs/blob-files.ts";
 import type { BlobsPart } from "../../storage/blobs/part.ts";
 import type { DocumentsPart } from "../../storage/documents/part.ts";
-import type { HistoryPart } from "../../storage/history/part.ts";
-import { firstTimeOfSensor } from "../../storage/history/read/stored-signals.ts";
 import type { IrohPart } from "../../storage/iroh/part.ts";
 import { IROH_CLAIM } from "../../storage/iroh/part.ts";
 import type { MirrorsPart } from "../mirrors/part.ts";
+import type { ReadingPart } from "../reading/part.ts";
 import type { SensorIndexPart } from "../sensor-index/part.ts";
 import type { SensorsPart } from "../sensors/part.ts";
 import { AnnotationPermissions } from "./annotations/annotation-permissions.ts";
@@ -53,7 +52,7 @@ interface Dependencies {
 	readonly cluster: ClusterPart;
 	readonly database: DatabasePart;
 	readonly documents: DocumentsPart;
-	readonly history: HistoryPart;
+	readonly reading: ReadingPart;
 	readonly iroh: IrohPart;
 	readonly mirrors: MirrorsPart;
 	readonly sensorIndex: SensorIndexPart;
@@ -79,7 +78,7 @@ export function roomsPart(
 		cluster,
 		database,
 		documents,
-		history,
+		reading,
 		iroh,
 		sensorIndex,
 		sensors,
@@ -108,7 +107,7 @@ export function roomsPart(
 		retries,
 		rows: rows.grants,
 		store,
-		firstStored: (sensorId, range) => firstTimeOfSensor(history.reader, sensorId, range),
+		firstStored: (sensorId, range) => reading.storedTimes.first(sensorId, range),
 	});
 	sensors.clockListeners.add((record) => {
 		void retries.run(`shorten the grants of sensor ${record.id}`, () => grants.clockSet(record));

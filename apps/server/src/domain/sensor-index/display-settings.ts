@@ -5,7 +5,7 @@ import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 export interface AttributeDisplaySettings {
 	readonly name: string | null;
 	readonly unit: string | null;
-	/** Replaces the type of a scalar attribute in lists, exports, the analysis and reports. */
+	/** Replaces the type of a scalar attribute in lists, and wherever its history is read. */
 	readonly type: string | null;
 	readonly min: number | null;
 	readonly max: number | null;
@@ -86,6 +86,11 @@ export class DisplaySettingsStore {
 				color: row.color,
 				isHidden: row.is_hidden,
 			});
+	}
+
+	/** Returns a sensor's display settings, also if it is not listed. */
+	of(sensorId: string): DisplaySettings | undefined {
+		return this.#given.get(sensorId);
 	}
 
 	/** Copies a sensor's display settings to its record. */

@@ -2,8 +2,8 @@ import { HOUR_MS, LIMITS, MINUTE_MS, roundTo } from "@sensocto/protocol";
 import type { StatisticsPeriod } from "@sensocto/protocol/schemas";
 import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
 import { clipRanges } from "../../policy/grants.ts";
-import type { MinuteReader } from "../../storage/history/read/minute-reader.ts";
-import type { TimeRange } from "../../storage/history/read/stored-hours.ts";
+import { FLOAT4_DIGITS } from "../../storage/history/read/stored-series.ts";
+import type { Field, Minutes, TimeRange } from "../reading/signal.ts";
 import { type Boundary, boundaryText } from "./calendar.ts";
 import { Meter } from "./meter.ts";
 import { type MeterKind, REACH_MS } from "./meter-readings.ts";
@@ -15,7 +15,7 @@ export const FLOAT8_DIGITS = 13;
 /** How far the rules for glitches and catch-ups look from a reading, taken together. */
 const METER_CONTEXT_MS = 2 * REACH_MS;
 
-export type MinuteSource = Pick<MinuteReader, "findKnown" | "read">;
+export type MinuteSource = Pick<Minutes, "findKnown" | "read">;
 
 export interface PeriodOptions {
 	readonly boundaries: readonly Boundary[];
@@ -92,6 +92,11 @@ function toPeriod(totals: Totals, start: Boundary, end: Boundary, digits: number
 		integral: coveredMs > 0 ? rounded(area / HOUR_MS, digits) : null,
 		coverage: roundTo(coveredMs / (end.ms - start.ms), 6),
 	};
+}
+
+/** Returns the number of reliable significant digits in a field's samples. */
+export function digitsOf({ precision }: Field): number {
+	return precision === 32 ? FLOAT4_DIGITS : FLOAT8_DIGITS;
 }
 
 /** Rounds to significant digits. Returns null for a missing value. */

@@ -1,8 +1,7 @@
 import { roundTo } from "@sensocto/protocol";
 import type { StatisticsPeriod } from "@sensocto/protocol/schemas";
 import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
-import type { Minute } from "../../storage/history/hours/minute-summaries.ts";
-import type { TimeRange } from "../../storage/history/read/stored-hours.ts";
+import type { Minute, TimeRange } from "../reading/signal.ts";
 import { findCatchUp, findFalseRise, isDoubtfulJump } from "./catch-up.ts";
 import { GlitchFilter, type GlitchOptions } from "./glitch-filter.ts";
 import { isDoubtfulGap } from "./meter-gaps.ts";

@@ -1,4 +1,4 @@
-import type { Minute } from "../../storage/history/hours/minute-summaries.ts";
+import type { Minute } from "../reading/signal.ts";
 
 /** The totals of one period. The extremes include a value that lasts from an earlier period. */
 export interface Totals {

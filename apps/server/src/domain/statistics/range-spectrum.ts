@@ -1,11 +1,11 @@
 import { withEvenTimes } from "@sensocto/formats";
-import { SPECTRUM_LIMITS, typeOfAttribute } from "@sensocto/protocol";
+import { SPECTRUM_LIMITS } from "@sensocto/protocol";
 import type { RangeSpectrum, RangeSummary } from "@sensocto/protocol/schemas";
 import { powerSpectrum } from "@sensocto/signals";
 import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
+import type { Minutes } from "../reading/signal.ts";
 import { evenRate } from "./even-rate.ts";
 import type { Selection } from "./range-summary.ts";
-import type { StoredField } from "./read-field.ts";
 
 /** Without a choice, a longer selection gets more segments to average instead of longer ones. */
 const MAX_DEFAULT_SEGMENT = 8_192;
@@ -22,7 +22,7 @@ interface Samples {
  * @param requestedSegment Samples per segment, a power of two.
  */
 export async function spectrumOfRange(
-	field: StoredField,
+	minutes: Minutes,
 	selection: Selection,
 	summary: RangeSummary,
 	requestedSegment: number | undefined,
@@ -33,8 +33,8 @@ export async function spectrumOfRange(
 	if (count > SPECTRUM_LIMITS.maxSamples) return withheld("too_many_samples");
 	if (count < Math.max(SPECTRUM_LIMITS.minSamples, requestedSegment ?? 0)) return withheld("too_few_samples");
 	if (summary.min === summary.max) return withheld("constant");
-	const { times, values } = await evenSamples(field, selection, count);
-	const rate = evenRate(times, field.series.sampling_rate_hz);
+	const { times, values } = await evenSamples(minutes, selection, count);
+	const rate = evenRate(times, minutes.field.rateHz);
 	if (typeof rate === "string") return withheld(rate);
 	const segment = requestedSegment ?? Math.min(MAX_DEFAULT_SEGMENT, 2 ** Math.floor(Math.log2(count / 2)));
 	const density = await welch(values, rate, segment);
@@ -46,21 +46,21 @@ export async function spectrumOfRange(
 }
 
 /** Returns the known samples. A waveform that was stamped in packets gets even times, as in other analyses. */
-async function evenSamples(field: StoredField, selection: Selection, count: number): Promise<Samples> {
+async function evenSamples(minutes: Minutes, selection: Selection, count: number): Promise<Samples> {
 	async function* pages(): AsyncGenerator<Samples> {
 		const times = new Float64Array(count);
 		const values = new Float64Array(count);
 		let index = 0;
 		for (const part of selection.parts)
-			await field.reader.readSamples(part, (time, value) => {
+			await minutes.readSamples(part, (time, value) => {
 				if (time < selection.from || time > selection.to || Number.isNaN(value)) return;
 				times[index] = time;
 				values[index++] = value;
 			});
 		yield { times, values };
 	}
-	const { series } = field;
-	const even = typeOfAttribute(series).waveform ? withEvenTimes(pages(), series.sampling_rate_hz) : pages();
+	const { rateHz, type } = minutes.field;
+	const even = type.waveform ? withEvenTimes(pages(), rateHz) : pages();
 	return (await even.next()).value;
 }
 

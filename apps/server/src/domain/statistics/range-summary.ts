@@ -1,8 +1,6 @@
 import type { RangeSummary } from "@sensocto/protocol/schemas";
-import type { Minute } from "../../storage/history/hours/minute-summaries.ts";
-import type { MinuteReader } from "../../storage/history/read/minute-reader.ts";
-import type { TimeRange } from "../../storage/history/read/stored-hours.ts";
-import { rounded } from "./compute-periods.ts";
+import type { Minute, Minutes, TimeRange } from "../reading/signal.ts";
+import { digitsOf, rounded } from "./compute-periods.ts";
 
 type Summand = Pick<Minute, "count" | "first" | "last" | "lo" | "hi" | "mean">;
 
@@ -12,16 +10,9 @@ export interface Selection extends TimeRange {
 	readonly parts: readonly TimeRange[];
 }
 
-/**
- * Summarises the samples of a selection. Whole minutes come from their stored summaries.
- *
- * @param digits Number of reliable significant digits in a sample.
- */
-export async function summariseRange(
-	reader: MinuteReader,
-	selection: Selection,
-	digits: number,
-): Promise<RangeSummary> {
+/** Summarises the samples of a selection. Whole minutes come from their summaries. */
+export async function summariseRange(reader: Minutes, selection: Selection): Promise<RangeSummary> {
+	const digits = digitsOf(reader.field);
 	let count = 0;
 	let sum = 0;
 	let min = Number.POSITIVE_INFINITY;

@@ -2,11 +2,11 @@ import { DAY_MS, HOUR_MS, LIMITS } from "@sensocto/protocol";
 import { systemClock } from "@sensocto/supervision";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { silentLogger } from "../../infrastructure/database/temporary-database.ts";
-import { HISTORY } from "../../storage/history/history-limits.ts";
 import { HistoryMaintenance } from "../../storage/history/hours/maintenance.ts";
 import { HistoryReader } from "../../storage/history/read/history-reader.ts";
 import { RunningHistory } from "../../storage/history/testing/running-history.ts";
-import { readStatistics, type StatisticsQuery } from "./read-statistics.ts";
+import { HistorySignal } from "../reading/stored/history-signal.ts";
+import { readStatistics } from "./read-statistics.ts";
 
 const START = Date.parse("2025-06-01");
 
@@ -27,10 +27,12 @@ async function store(sensorId: string, attributeId: string, samples: number[][])
 		series.append(START + ms!, stride === 1 ? values[0]! : Float64Array.from(values));
 	await history.pool.drain();
 	const day = { from: "2025-06-01", to: "2025-06-01", every: "day", zone: "UTC" } as const;
-	const access = { knowsSignal: true, readable: [{ from: 0, to: LIMITS.timestampMs }] };
 	const reader = new HistoryReader(history.temporary);
-	return async (query: Partial<StatisticsQuery> = {}) =>
-		(await readStatistics(reader, { sensorId, attributeId, ...day, ...access, ...query }))?.periods[0];
+	const context = { reader, given: { of: () => undefined }, registry: { lookup: () => undefined } };
+	return async ({ readable = [{ from: 0, to: LIMITS.timestampMs }], ...query } = {}) => {
+		const signal = new HistorySignal(context, { attributeId, readable, sensorId });
+		return (await readStatistics(signal, { ...day, ...query })).periods[0];
+	};
 }
 
 function summarise(): Promise<unknown> {
@@ -81,24 +83,4 @@ it.each([
 		[HOUR_MS, 80],
 	]);
 	expect(await read()).toMatchObject({ mean, max: 80 });
-});
-
-it("does not reveal a hidden signal, even by an error", async () => {
-	const read = await store("hidden", "numeric", [[0, 1]]);
-	expect(await read({ knowsSignal: false, readable: [] })).toBeUndefined();
-	expect(await read({ knowsSignal: false, readable: [], field: "other" })).toBeUndefined();
-});
-
-it("refuses a backlog instead of estimating it", async () => {
-	const read = await store("backlog", "backlog", [
-		[0, 1],
-		[DAY_MS + HOUR_MS, 1],
-	]);
-	await history.rows(
-		`insert into sensor_attribute_chunks (series_id, t0, dt, v)
-		select series_id, $1::timestamptz + n * interval '10 ms', '{0}', '{1}'
-		from sensor_attributes, generate_series(1, $2::int) n where attribute_id = 'backlog'`,
-		[new Date(START), HISTORY.readChunks],
-	);
-	await expect(read()).rejects.toMatchObject({ code: "storage_busy" });
 });

@@ -2,7 +2,8 @@ import { SYNCHRONY_LIMITS, type SynchronyKind, type SynchronyUpdate } from "@sen
 import { ShiftTest } from "@sensocto/signals";
 import type { Clock, Release, Scope, Worker } from "@sensocto/supervision";
 import type { SynchronyReading, Wires } from "../../bio/wires.ts";
-import type { HistoryReader } from "../../storage/history/read/history-reader.ts";
+import { UNRESTRICTED } from "../../policy/identity.ts";
+import type { SignalOpener } from "../reading/signal-opener.ts";
 import type { Attribute } from "../samples/attribute.ts";
 import type { Registry } from "../sensor-index/registry.ts";
 import type { SensorRecord } from "../sensor-index/sensor-record.ts";
@@ -16,7 +17,7 @@ import type { SynchronyRoom, SynchronyWatches, WatchedGroup } from "./synchrony-
 /** Dependencies of {@link SyncComputer}. */
 export interface SyncComputerContext {
 	readonly clock: Clock;
-	readonly history: Pick<HistoryReader, "read">;
+	readonly opener: Pick<SignalOpener, "openLive">;
 	/** Returns a uniform random number in 0..1. */
 	readonly random: () => number;
 	readonly registry: Registry<SensorRecord>;
@@ -198,17 +199,13 @@ export class SyncComputer implements Worker {
 
 	async #recall(member: SyncMember, { clockOffsetMs, id }: SensorRecord): Promise<void> {
 		const { attribute } = member;
-		const { clock, history, watches } = this.#context;
+		const { clock, opener, watches } = this.#context;
 		const toMs = clock.now() - (clockOffsetMs ?? 0);
-		const query = {
-			sensorId: id,
-			attributeId: attribute.id,
-			fromMs: Math.min(toMs, Math.max(toMs - PAST_MS, member.startMs)),
-			toMs,
-			maxPoints: PAST_SAMPLES,
-		};
+		const range = { from: Math.min(toMs, Math.max(toMs - PAST_MS, member.startMs)), to: toMs };
+		// The result is shared among viewers, so the member's start limits the range instead of a caller's permissions.
+		const signal = opener.openLive(UNRESTRICTED, id, attribute.id);
 		// If the database is unavailable, only the samples in memory are used.
-		const past = await history.read(query).catch(() => undefined);
+		const past = await signal.overview(range, { maxPoints: PAST_SAMPLES }).catch(() => undefined);
 		if (past === undefined || past.samples === 0 || this.#members.get(attribute) !== member) return;
 		const values = past.v as (number | null)[];
 		member.recall(

@@ -9,10 +9,10 @@ import { pacePushover } from "../../infrastructure/outbound/pace-pushover.ts";
 import { postWebhook } from "../../infrastructure/outbound/post-webhook.ts";
 import { type Base, worker } from "../../part.ts";
 import type { Identity } from "../../policy/identity.ts";
-import type { HistoryPart } from "../../storage/history/part.ts";
 import { FOR_EVER } from "../../storage/history/removal/affected-series.ts";
 import type { AttentionPart } from "../attention/part.ts";
 import type { MirrorsPart } from "../mirrors/part.ts";
+import type { ReadingPart } from "../reading/part.ts";
 import type { SensorIndexPart } from "../sensor-index/part.ts";
 import { summarise } from "../sensors/listing/summarise.ts";
 import type { SensorsPart } from "../sensors/part.ts";
@@ -35,9 +35,9 @@ interface Dependencies {
 	readonly attention: AttentionPart;
 	readonly cluster: ClusterPart;
 	readonly database: DatabasePart;
-	readonly history: HistoryPart;
 	readonly mail: MailPart;
 	readonly mirrors: MirrorsPart;
+	readonly reading: ReadingPart;
 	readonly sensorIndex: SensorIndexPart;
 	readonly sensors: SensorsPart;
 	readonly accounts: {
@@ -64,9 +64,9 @@ export function thresholdsPart(
 		accounts: { me, onGone, publicUrl, roles, users },
 		attention,
 		database,
-		history,
 		imports,
 		mail,
+		reading: { opener },
 		sensorIndex,
 		sensors,
 	}: Dependencies,
@@ -97,7 +97,7 @@ export function thresholdsPart(
 	const access = policyAccess({
 		identityOf: (id) => roles.identityOf(id),
 		resourceOf: (id) => ownership.resource(id),
-		clockOffsetOf: (id) => registry.lookup(id)?.clockOffsetMs ?? 0,
+		clockOffsetOf: (id) => opener.clockOffsetOf(id),
 		isDeleted: (id) => deleted.has(id),
 	});
 	const view = (threshold: Threshold) => {
@@ -134,7 +134,8 @@ export function thresholdsPart(
 		thresholds,
 		registry,
 		access,
-		readHistory: (query) => history.reader.read(query),
+		openSignal: ({ attributeId, owner, sensorId }) =>
+			opener.openForAlarm(roles.identityOf(owner), sensorId, attributeId),
 		retries,
 		attention: attention.table,
 		watchers: sensorIndex.watchers,

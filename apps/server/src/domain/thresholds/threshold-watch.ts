@@ -25,7 +25,7 @@ import {
 import type { SharedArrivals } from "./shared-arrivals.ts";
 import { hasOtherUnit, latestFor } from "./signal-level.ts";
 import { type Observation, SignalWatch } from "./signal-watch.ts";
-import { type ReadHistory, storedInterval } from "./stored-interval.ts";
+import { type LastSamples, storedInterval } from "./stored-interval.ts";
 import type { ThresholdAccess } from "./threshold-access.ts";
 import type { Threshold, Thresholds } from "./thresholds.ts";
 
@@ -39,7 +39,8 @@ export interface ThresholdWatchContext {
 	readonly attention: AttentionTable;
 	readonly watchers: Map<string, readonly SensorWatcher[]>;
 	readonly access: ThresholdAccess;
-	readonly readHistory: ReadHistory;
+	/** Opens a threshold's signal for its owner. */
+	readonly openSignal: (threshold: Threshold) => LastSamples;
 	readonly retries: Pick<Retries, "run">;
 	/** Time that a device gets to reconnect, to any node, in ms. */
 	readonly graceMs: number;
@@ -242,14 +243,14 @@ export class ThresholdWatch implements Worker {
 
 	/** Reads a signal's interval from the history in the background, so that a signal that has died is not shown as OK. */
 	#estimateArrivals(watch: Watch, observation: Observation): void {
-		const { readHistory, retries } = this.#context;
+		const { openSignal, retries } = this.#context;
 		const { barrier, isSeen, record, threshold } = observation;
 		const latest = barrier === null ? latestFor(threshold, record) : null;
 		if (typeof latest?.level !== "number" || !isSeen(latest.time)) return;
 		watch.hasReadHistory = true;
 		const lastAt = latest.time + (record?.clockOffsetMs ?? 0);
 		void retries.run(`read the interval of threshold ${threshold.id}`, async () => {
-			const usualMs = await storedInterval(readHistory, observation, latest.time);
+			const usualMs = await storedInterval(openSignal(threshold), latest.time);
 			if (usualMs === null) return;
 			watch.arrival.estimate({ lastAt, usualMs });
 			this.wake([threshold]);

@@ -25,7 +25,7 @@ import { viewerRoutes } from "./viewer-token-routes.ts";
 
 /** Mounts the routes for signing in, profiles, guests, tokens and invitations. */
 export function accountRoutesPart({ clock, config, parts }: Base, server: ServerParts): Part {
-	const { accounts, cluster, codeGuard, database, history, mail, practice, privacy, rooms } = server;
+	const { accounts, cluster, codeGuard, database, mail, practice, privacy, rooms } = server;
 	const { auth, authenticator, canRemember, endRevoked, erase, guests, guestStore, me, publicUrl } = accounts;
 	const { ownership, registry, idResolver } = server.sensorIndex;
 	const { quotas } = server.quotas;
@@ -41,7 +41,7 @@ export function accountRoutesPart({ clock, config, parts }: Base, server: Server
 		audit,
 		tokens,
 		identityOf: (id) => accounts.roles.identityOf(id),
-		reader: history.reader,
+		storedTimes: server.reading.storedTimes,
 	});
 	const linking = { authenticator, guests, guestStore, links, me };
 	const { attendees } = server.sessions;

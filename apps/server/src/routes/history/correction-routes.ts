@@ -3,7 +3,8 @@ import { doneSchema } from "@sensocto/protocol/schemas";
 import type { Clock } from "@sensocto/supervision";
 import { sql } from "kysely";
 import { z } from "zod";
-import type { Exports } from "../../domain/exports/exports.ts";
+import { openExcerpts } from "../../domain/reading/excerpt.ts";
+import type { SignalOpener } from "../../domain/reading/signal-opener.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { withinLimits } from "../../infrastructure/database/row-limits.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
@@ -31,13 +32,13 @@ const body = z
 interface CorrectionRoutesContext {
 	readonly clock: Clock;
 	readonly database: DatabaseRef;
-	readonly exports: Pick<Exports, "read">;
+	readonly opener: SignalOpener;
 }
 
 /** Registers the routes with which a sensor's owner corrects its heartbeats. */
 export async function correctionRoutes(
 	app: TypedApp,
-	{ clock, database, exports }: CorrectionRoutesContext,
+	{ clock, database, opener }: CorrectionRoutesContext,
 ): Promise<void> {
 	const path = "/api/sensors/:id/attributes/:attribute/corrections";
 	const tags = ["sensors"];
@@ -82,7 +83,13 @@ export async function correctionRoutes(
 			},
 		},
 		async ({ body: { from, kind, to = from }, identity, params }, reply) => {
-			const [signal] = await exports.read(identity, params.id, params.attribute, { from, to });
+			const [signal] = await openExcerpts(
+				opener,
+				identity,
+				params.id,
+				{ from, to },
+				{ attributeIds: [params.attribute] },
+			);
 			if (!["ecg", "rr", "ppg"].includes(signal!.attributeType))
 				throw new SensoctoError("cannot_analyse", {
 					received: phrase`The selection has no ECG, pulse wave or beat-to-beat intervals`,

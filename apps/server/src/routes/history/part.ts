@@ -11,7 +11,7 @@ import { reportRoutes } from "./report-routes.ts";
 
 /** Mounts the routes for imports, exports, recordings, replays, analysis and reports. */
 export function historyRoutesPart({ clock, parts }: Base, server: ServerParts): Part {
-	const { analysis, audit, database, exports, imports, recordings, replays, reports, sensorIndex } = server;
+	const { analysis, database, exports, imports, recordings, replays, reports, sensorIndex } = server;
 	const { me } = server.accounts;
 	const { people, progress, summaries } = server.practice;
 	return parts.make({
@@ -25,15 +25,10 @@ export function historyRoutesPart({ clock, parts }: Base, server: ServerParts): 
 			});
 			await exportRoutes(app, exports.signals);
 			await analysisRoutes(app, analysis.hrv, analysis.synchrony);
-			await correctionRoutes(app, { clock, database: database.ref, exports: exports.signals });
+			await correctionRoutes(app, { clock, database: database.ref, opener: server.reading.opener });
 			await reportRoutes(app, reports.reports, { ...reports.context, imports: imports.store });
 			progressRoutes(app, { me, people, progress, summaries });
-			await replayRoutes(app, {
-				audit: audit.log,
-				clock,
-				ownership: sensorIndex.ownership,
-				replays: replays.ref,
-			});
+			await replayRoutes(app, { clock, replays: replays.ref });
 		},
 	});
 }

@@ -7,18 +7,14 @@ import {
 } from "@sensocto/protocol/schemas";
 import type { Clock, Ref } from "@sensocto/supervision";
 import { z } from "zod";
-import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 import type { Replay } from "../../replays/replay.ts";
 import type { Replays } from "../../replays/replays.ts";
-import type { AuditLog } from "../../storage/audit/audit-log.ts";
 
 interface ReplayRoutesContext {
 	readonly clock: Clock;
-	readonly audit: Pick<AuditLog, "recordCopy">;
-	readonly ownership: Pick<Ownership, "resource">;
 	readonly replays: Ref<Replays>;
 }
 
@@ -27,10 +23,7 @@ const params = z.object({ id: z.uuid().describe("The replay's id.") });
 const answer = { 200: z.object({ replay: replaySchema }) };
 
 /** Routes for replaying stored data as live sensors. */
-export async function replayRoutes(
-	app: TypedApp,
-	{ audit, clock, ownership, replays }: ReplayRoutesContext,
-): Promise<void> {
+export async function replayRoutes(app: TypedApp, { clock, replays }: ReplayRoutesContext): Promise<void> {
 	const view = (who: Identity, replay: Replay): ReplayAnswer => {
 		const { from, id, isLoop, room, speed, to } = replay.options;
 		const all = replays.get();
@@ -95,8 +88,6 @@ export async function replayRoutes(
 			};
 			const request = { sensors, range, speed, isLoop: loop, roomId: room_id, name };
 			const replay = await replays.get().play(identity, request);
-			for (const { originalId } of replay.sensors)
-				audit.recordCopy(identity, ownership.resource(originalId), "replay", {});
 			return { replay: view(identity, replay) };
 		},
 	);

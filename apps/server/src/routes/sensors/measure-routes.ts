@@ -1,23 +1,16 @@
-import { SensoctoError, SPECTRUM_LIMITS } from "@sensocto/protocol";
+import { SPECTRUM_LIMITS } from "@sensocto/protocol";
 import { type RangeSummary, rangeSpectrumSchema, rangeSummarySchema } from "@sensocto/protocol/schemas";
 import { z } from "zod";
+import type { Minutes } from "../../domain/reading/signal.ts";
 import { spectrumOfRange } from "../../domain/statistics/range-spectrum.ts";
 import { type Selection, summariseRange } from "../../domain/statistics/range-summary.ts";
-import { readField, type StoredField } from "../../domain/statistics/read-field.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { clipRanges } from "../../policy/grants.ts";
 import type { Identity } from "../../policy/identity.ts";
-import type { AuditLog } from "../../storage/audit/audit-log.ts";
-import type { HistoryReader } from "../../storage/history/read/history-reader.ts";
 import { preciseInstant } from "../history/instant.ts";
 import { checkRange, sharedOnly } from "../history/requested-range.ts";
-import { type HistoryAccessContext, historyAccess } from "./history-access.ts";
+import { type HistoryAccessContext, requestedSignal } from "./history-access.ts";
 import { historyParams } from "./sensor-routes.ts";
-
-interface MeasureRoutesContext extends HistoryAccessContext {
-	readonly history: Pick<HistoryReader, "runQueued">;
-	readonly audit: Pick<AuditLog, "recordRead">;
-}
 
 const querystring = z.object({
 	from: preciseInstant.describe(
@@ -43,7 +36,7 @@ interface MeasureRequest {
 }
 
 /** Registers the routes that measure a time range of a signal. */
-export function measureRoutes(app: TypedApp, context: MeasureRoutesContext): void {
+export function measureRoutes(app: TypedApp, context: HistoryAccessContext): void {
 	const config = { permission: "sensor:see past", audit: { inHandler: "read history" } } as const;
 	const common = {
 		description: "Uses only the samples that the caller may read. See [the manual](/help/statistics).",
@@ -77,30 +70,24 @@ export function measureRoutes(app: TypedApp, context: MeasureRoutesContext): voi
 			},
 		},
 		(request) =>
-			measure(context, request, (summary, field, selection) =>
-				spectrumOfRange(field, selection, summary, request.query.segment),
+			measure(context, request, (summary, minutes, selection) =>
+				spectrumOfRange(minutes, selection, summary, request.query.segment),
 			),
 	);
 }
 
 /** Summarises the readable part of the requested range, and derives a result from it. */
 async function measure<Result>(
-	context: MeasureRoutesContext,
+	context: HistoryAccessContext,
 	{ identity, params, query }: MeasureRequest,
-	derive: (summary: RangeSummary, field: StoredField, selection: Selection) => Promise<Result>,
+	derive: (summary: RangeSummary, minutes: Minutes, selection: Selection) => Promise<Result>,
 ): Promise<Result> {
 	const { from, to } = query;
 	checkRange(from, to);
-	const { attributeId, isKnown, readable, sensor } = historyAccess(context, identity, params);
-	const selection = { from, to, parts: clipRanges(readable, { from: Math.floor(from), to: Math.floor(to) }) };
-	const signal = { attributeId, sensorId: params.id, field: query.field, knowsSignal: isKnown() };
-	const result = await readField(context.history, signal, async (field) => {
-		const summary = await summariseRange(field.reader, selection, field.digits);
-		if (summary.count === 0 && !signal.knowsSignal) return undefined;
-		return derive(summary, field, selection);
-	});
-	if (result === undefined)
-		throw new SensoctoError("attribute_not_found", { attribute_id: params.attribute });
-	if (selection.parts.length > 0) context.audit.recordRead(identity, sensor);
-	return result;
+	const signal = await requestedSignal(context, identity, params);
+	const parts = clipRanges(signal.readable, { from: Math.floor(from), to: Math.floor(to) });
+	const selection = { from, to, parts };
+	return signal.minutes(query.field, async (minutes) =>
+		derive(await summariseRange(minutes, selection), minutes, selection),
+	);
 }

@@ -1,6 +1,5 @@
 import { Offers } from "../../accounts/offers/offers.ts";
 import { clockOffsets } from "../../domain/sensors/recall/default-range.ts";
-import { HistoryRecall } from "../../domain/sensors/recall/history-recall.ts";
 import { OlderSensors } from "../../domain/sensors/recall/older-sensors.ts";
 import { unitOfLimits } from "../../domain/thresholds/signal-level.ts";
 import { connectionLimits, openFileLimit } from "../../infrastructure/connection-limits.ts";
@@ -25,7 +24,7 @@ const ALARM_TESTS_PER_MINUTE = 10;
 
 /** Mounts the routes for sensors, their live values, alarms and repairs, and for search. */
 export function sensorRoutesPart({ clock, config, parts }: Base, server: ServerParts): Part {
-	const { accounts, alerts, audit, cluster, database, history, liveValues, load, mail, quotas } = server;
+	const { accounts, alerts, audit, cluster, database, liveValues, load, mail, quotas } = server;
 	const { repairs, search, sensorIndex, sensorLinks, sockets, thresholds } = server;
 	const { me, publicUrl, whileValid } = accounts;
 	const { audience, given, hardware, idResolver, logRead, ownership, registry, stored } = sensorIndex;
@@ -34,7 +33,7 @@ export function sensorRoutesPart({ clock, config, parts }: Base, server: ServerP
 	const offers = new Offers(database.ref, clock, ownership);
 	const tests = cluster.attemptCounter("alarm tests", ALARM_TESTS_PER_MINUTE, 60_000);
 	const { sockets: maxConnections } = connectionLimits(openFileLimit(), config.settings);
-	const clockOffset = (id: string): number => registry.lookup(id)?.clockOffsetMs ?? 0;
+	const { opener } = server.reading;
 	return parts.make({
 		routes: async (app) => {
 			mapRoutes(app, config.settings.MAP_TILES ?? null);
@@ -54,23 +53,13 @@ export function sensorRoutesPart({ clock, config, parts }: Base, server: ServerP
 				ownership,
 				load: load.load,
 				audit: audit.log,
-				clockOffset,
+				opener,
 				now: () => clock.now(),
 				clockOffsets: (id) => clockOffsets(registry.lookup(id), clock.now()),
 				older: new OlderSensors({ audience, ownership, registry, stored }),
 				sensorStore: { find: (ids) => sensorRemovals.stored(ids) },
-				history: history.reader,
-				historyReader: new HistoryRecall(history.reader, registry),
 			});
-			const statisticsContext = {
-				clockOffset,
-				directory,
-				me,
-				ownership,
-				audit: audit.log,
-				history: history.reader,
-				load: load.load,
-			};
+			const statisticsContext = { me, opener, load: load.load };
 			await statisticsRoutes(app, statisticsContext);
 			measureRoutes(app, statisticsContext);
 			noteRoutes(app, { annotations, me, ownership, store, sessions: server.sessions.sessions });

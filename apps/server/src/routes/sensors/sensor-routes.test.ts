@@ -4,6 +4,7 @@ import { serializerCompiler, validatorCompiler } from "fastify-type-provider-zod
 import { expect, it } from "vitest";
 import { AttentionTable } from "../../domain/attention/attention-table.ts";
 import { SystemLoad } from "../../domain/load/system-load.ts";
+import { openerOver } from "../../domain/reading/testing/opener-over.ts";
 import { Registry } from "../../domain/sensor-index/registry.ts";
 import type { SensorRecord } from "../../domain/sensor-index/sensor-record.ts";
 import { SensorsStateAgent } from "../../domain/sensors/listing/sensors-state-agent.ts";
@@ -31,12 +32,11 @@ it("rejects history requests with a retry delay while memory is critical, and se
 		directory,
 		audience: { visibleTo: () => null },
 		ownership: { ids: () => [], resource: (id) => ({ ...PUBLIC, id }) },
-		audit: { recordAdminAccess: () => {}, recordRead: () => {} },
-		clockOffset: () => 0,
+		audit: { recordAdminAccess: () => {} },
 		load,
 		sensorStore: { find: async () => [] },
 		clockOffsets: () => [],
-		historyReader: { read } as unknown as HistoryReader,
+		opener: openerOver({ read } as unknown as HistoryReader),
 		now: () => 5_000,
 	});
 	const url = "/api/sensors/a/attributes/hr/history?from=1000";
@@ -77,6 +77,7 @@ it("returns an evicted sensor with its stored last values, but not one that was 
 				unit: "°C",
 				samplingRateHz: 1,
 				displayName: null,
+				derivedFrom: null,
 				provenance: "real",
 				delivery: "latest",
 				precision: 32,
@@ -89,13 +90,12 @@ it("returns an evicted sensor with its stored last values, but not one that was 
 		directory,
 		audience: { visibleTo: () => null },
 		ownership: { ids: () => [], resource: (id) => ({ ...PUBLIC, id }) },
-		audit: { recordAdminAccess: () => {}, recordRead: () => {} },
-		clockOffset: () => 0,
+		audit: { recordAdminAccess: () => {} },
 		load: new SystemLoad("production"),
 		now: () => 5_000,
 		clockOffsets: () => [],
 		sensorStore: { find: async ([id]) => (id === stored.sensorId ? [stored] : []) },
-		historyReader: { read: () => Promise.resolve(undefined) } as unknown as HistoryReader,
+		opener: openerOver({ read: () => Promise.resolve(undefined) } as unknown as HistoryReader),
 	});
 	expect((await app.inject({ url: "/api/sensors/long%20gone" })).json()).toMatchObject({
 		sensor: {

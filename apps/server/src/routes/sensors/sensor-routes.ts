@@ -5,38 +5,34 @@ import {
 	sensorResponseSchema,
 	sensorSummarySchema,
 } from "@sensocto/protocol/schemas";
+import type { Ref } from "@sensocto/supervision";
 import { z } from "zod";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { SensorAudience } from "../../domain/sensor-index/sensor-audience.ts";
+import type { SensorsStateAgent } from "../../domain/sensors/listing/sensors-state-agent.ts";
 import { type SerialisedList, SharedList } from "../../domain/sensors/listing/shared-list.ts";
 import { shownTo } from "../../domain/sensors/listing/summarise.ts";
 import { defaultRange } from "../../domain/sensors/recall/default-range.ts";
 import { findStoredSensor } from "../../domain/sensors/recall/find-stored-sensor.ts";
 import type { OlderSensors } from "../../domain/sensors/recall/older-sensors.ts";
-import { readRanges } from "../../domain/sensors/recall/read-ranges.ts";
-import { readExtent, withSurroundings } from "../../domain/sensors/recall/read-surroundings.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
-import { clipRanges } from "../../policy/grants.ts";
 import type { Identity } from "../../policy/identity.ts";
-import { may, readableRanges } from "../../policy/may.ts";
+import { may } from "../../policy/may.ts";
 import type { AuditLog } from "../../storage/audit/audit-log.ts";
-import type { HistoryReader } from "../../storage/history/read/history-reader.ts";
 import type { SensorStore } from "../../storage/history/sensor-store.ts";
 import { instant } from "../history/instant.ts";
 import { checkRange, sharedOnly } from "../history/requested-range.ts";
-import { type HistoryAccessContext, historyAccess } from "./history-access.ts";
+import { type HistoryAccessContext, requestedSignal } from "./history-access.ts";
 
 interface SensorRoutesContext extends HistoryAccessContext {
 	/** Stored sensors, for finding those that were evicted from the registry. */
 	readonly sensorStore: Pick<SensorStore, "find">;
 	readonly older: OlderSensors;
-	readonly historyReader: Pick<HistoryReader, "read">;
-	/** The stored history, without the fallback to memory. */
-	readonly history: HistoryReader;
+	readonly directory: Ref<SensorsStateAgent>;
 	readonly now: () => number;
 	readonly audience: Pick<SensorAudience, "visibleTo">;
 	readonly ownership: Pick<Ownership, "ids" | "resource">;
-	readonly audit: Pick<AuditLog, "recordAdminAccess" | "recordRead">;
+	readonly audit: Pick<AuditLog, "recordAdminAccess">;
 	/** Returns the offsets between a sensor's sample times and server time during the last hour, in ms. */
 	readonly clockOffsets: (sensorId: string) => readonly number[];
 }
@@ -213,10 +209,8 @@ export async function sensorRoutes(app: TypedApp, context: SensorRoutesContext):
 		async ({ identity, params: { id } }) => {
 			const summary = await findSensor(id);
 			if (summary === undefined) throw new SensoctoError("sensor_not_found", { sensor_id: id });
+			const extent = await context.opener.extent(identity, id);
 			const sensor = context.ownership.resource(id);
-			const readable = readableRanges(identity, sensor, context.clockOffset(id));
-			const extent = await readExtent(context.history, id, readable);
-			if (readable.length > 0) context.audit.recordRead(identity, sensor);
 			return { extent, clock_offset_ms: may(identity, "see", sensor) ? summary.clock_offset_ms : null };
 		},
 	);
@@ -235,7 +229,7 @@ export async function sensorRoutes(app: TypedApp, context: SensorRoutesContext):
 			},
 		},
 		async (request) => {
-			const { id, attribute } = request.params;
+			const { id } = request.params;
 			const {
 				extremes,
 				max_points: maxPoints,
@@ -245,23 +239,11 @@ export async function sensorRoutes(app: TypedApp, context: SensorRoutesContext):
 			} = request.query;
 			const { from, to } = defaultRange(range, context.now(), context.clockOffsets(id));
 			checkRange(from, to);
-			const { attributeId, isKnown, readable, sensor } = historyAccess(
-				context,
-				request.identity,
-				request.params,
-			);
-			const ranges = clipRanges(readable, { from, to });
-			const inRange = await readRanges(
-				context.historyReader,
-				{ sensorId: id, attributeId, maxPoints, keepsExtremes: extremes },
-				ranges,
-			);
-			const wanted = { maxPoints, neighbours, outages, readable };
-			const answer = inRange && (await withSurroundings(context.history, { ...inRange, from, to }, wanted));
-			if (!answer || (answer.samples + answer.dt.length === 0 && !isKnown()))
-				throw new SensoctoError("attribute_not_found", { attribute_id: attribute });
-			if (ranges.length > 0) context.audit.recordRead(request.identity, sensor);
-			const start = readable[0]?.from ?? null;
+			const signal = await requestedSignal(context, request.identity, request.params);
+			const points = { maxPoints, keepsExtremes: extremes, acceptsFallback: true };
+			const overview = await signal.overview({ from, to }, points);
+			const answer = await signal.neighbours(overview, { maxPoints, neighbours, outages });
+			const start = signal.readable[0]?.from ?? null;
 			return { ...answer, ...((start === null || start > from) && { shared_from: start }) };
 		},
 	);

@@ -5,15 +5,11 @@ import type { Me } from "../../accounts/me.ts";
 import { readStatistics } from "../../domain/statistics/read-statistics.ts";
 import { statisticsCsv } from "../../domain/statistics/statistics-csv.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
-import type { AuditLog } from "../../storage/audit/audit-log.ts";
-import type { HistoryReader } from "../../storage/history/read/history-reader.ts";
 import { sharedOnly } from "../history/requested-range.ts";
-import { type HistoryAccessContext, historyAccess } from "./history-access.ts";
+import { type HistoryAccessContext, requestedSignal } from "./history-access.ts";
 import { historyParams } from "./sensor-routes.ts";
 
 interface StatisticsRoutesContext extends HistoryAccessContext {
-	readonly history: Pick<HistoryReader, "runQueued">;
-	readonly audit: Pick<AuditLog, "recordRead">;
 	readonly me: Pick<Me, "timeZone">;
 }
 
@@ -74,21 +70,10 @@ export async function statisticsRoutes(app: TypedApp, context: StatisticsRoutesC
 		async ({ identity, params, query }, reply) => {
 			checkDates(query.from, query.to);
 			const zone = query.zone ?? (await context.me.timeZone(identity));
-			const { attributeId, isKnown, readable, sensor } = historyAccess(context, identity, params);
-			const statistics = await readStatistics(context.history, {
-				...query,
-				attributeId,
-				readable,
-				zone,
-				sensorId: params.id,
-				knowsSignal: isKnown(),
-				maxGapS: query.max_gap_s,
-			});
-			if (statistics === undefined)
-				throw new SensoctoError("attribute_not_found", { attribute_id: params.attribute });
-			if (readable.length > 0) context.audit.recordRead(identity, sensor);
+			const signal = await requestedSignal(context, identity, params);
+			const statistics = await readStatistics(signal, { ...query, zone, maxGapS: query.max_gap_s });
 			if (query.format === "json") return statistics;
-			const name = [params.id, attributeId, query.from, query.to].join("_").replace(/[^\w-]/g, "-");
+			const name = [params.id, signal.attributeId, query.from, query.to].join("_").replace(/[^\w-]/g, "-");
 			reply
 				.type("text/csv; charset=utf-8")
 				.header("content-disposition", `attachment; filename="${name}.csv"`);

@@ -4,6 +4,8 @@ import type { Logger } from "pino";
 import { ALL_ATTRIBUTES } from "../../domain/attention/sensor-interest.ts";
 import type { ViewerSink } from "../../domain/delivery/viewers/viewer.ts";
 import { Viewing, type ViewingContext } from "../../domain/delivery/viewers/viewing.ts";
+import { unlessAbsent } from "../../domain/reading/signal.ts";
+import type { SignalOpener } from "../../domain/reading/signal-opener.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { SensorAudience } from "../../domain/sensor-index/sensor-audience.ts";
 import type { SensorIdResolver } from "../../domain/sensor-index/sensor-id-resolver.ts";
@@ -13,7 +15,6 @@ import { shownTo, summarise } from "../../domain/sensors/listing/summarise.ts";
 import { SerialQueue } from "../../infrastructure/serial-queue.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";
 import type { VisibleSensors } from "../../policy/visible-sensors.ts";
-import type { HistoryReader } from "../../storage/history/read/history-reader.ts";
 import { type Column, type LiveSample, samplesOf } from "./live-sample.ts";
 
 /** Selects attributes by id. An omitted id selects all. */
@@ -65,10 +66,9 @@ export interface LiveValuesContext extends ViewingContext {
 	readonly audience: Pick<SensorAudience, "visibleTo">;
 	readonly idResolver: Pick<SensorIdResolver, "resolveForReading">;
 	readonly ownership: Pick<Ownership, "resource">;
-	readonly history: {
-		readonly reader: Pick<HistoryReader, "read">;
-		readonly pool: { drain(): Promise<void> };
-	};
+	readonly opener: Pick<SignalOpener, "openLive">;
+	/** Resolves once the samples that this node has ingested so far are stored. */
+	readonly settled: () => Promise<void>;
 	onSensorChange(listener: (record: SensorRecord) => void): Release;
 }
 
@@ -179,18 +179,17 @@ export class LiveValues implements ViewerSink {
 
 	/** Reads the stored samples that the subscriber may see between two device times. Resolves with undefined after a failure. */
 	async readHistory(signal: LastValue, fromMs: number, toMs: number): Promise<LiveSample[] | undefined> {
-		const { history, log } = this.#context;
-		const { attributeId, clockOffsetMs, samples, type } = signal;
+		const { log, opener, settled } = this.#context;
+		const { attributeId, samples, type } = signal;
 		const sensorId = this.#actualId(signal.sensorId);
-		const query = { sensorId, attributeId, fromMs, toMs, maxPoints: MAX_HISTORY_POINTS };
+		const read = () =>
+			opener
+				.openLive(this.#subscriber.identity, sensorId, attributeId)
+				.overview({ from: fromMs, to: toMs }, { maxPoints: MAX_HISTORY_POINTS });
 		try {
-			await history.pool.drain();
-			const stored = await this.#reads.run(() => history.reader.read(query));
-			if (stored === undefined) return [];
-			const startMs = this.#visibleSensors?.historyStart(sensorId, clockOffsetMs) ?? fromMs;
-			return samplesOf(stored, type, samples[0]?.unit ?? null).filter(
-				({ timestamp }) => timestamp >= startMs,
-			);
+			await settled();
+			const stored = await this.#reads.run(read).catch(unlessAbsent);
+			return stored === undefined ? [] : samplesOf(stored, type, samples[0]?.unit ?? null);
 		} catch (error) {
 			log.warn({ err: error, sensor: sensorId }, "failed to read the history of a published value");
 			return undefined;

@@ -1,3 +1,4 @@
+import type { ReadingPart } from "../../domain/reading/part.ts";
 import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
 import type { SensorsPart } from "../../domain/sensors/part.ts";
 import type { Base } from "../../part.ts";
@@ -7,6 +8,7 @@ import type { ValueStream } from "./value-stream.ts";
 
 interface Dependencies {
 	readonly history: HistoryPart;
+	readonly reading: ReadingPart;
 	readonly sensorIndex: SensorIndexPart;
 	readonly sensors: SensorsPart;
 }
@@ -14,13 +16,14 @@ interface Dependencies {
 /** Live values for clients that do not use the channel protocol: `GET /api/stream`, and the source for MQTT. */
 export function liveValuesPart(
 	{ log, parts }: Base,
-	{ history, sensorIndex: { audience, idResolver, ownership }, sensors }: Dependencies,
+	{ history, reading, sensorIndex: { audience, idResolver, ownership }, sensors }: Dependencies,
 ) {
 	const context = {
 		...sensors.viewing,
 		log,
 		audience,
-		history,
+		opener: reading.opener,
+		settled: () => history.pool.drain(),
 		idResolver,
 		ownership,
 		onSensorChange: sensors.onChange,

@@ -2,7 +2,7 @@ import { MIN_TESTED_RATES } from "@sensocto/protocol";
 import type { Progress, ProgressEntry, Resonance } from "@sensocto/protocol/schemas";
 import { yieldIfBusy } from "../../../infrastructure/time-slice.ts";
 import type { Identity } from "../../../policy/identity.ts";
-import type { Exports } from "../../exports/exports.ts";
+import type { SignalOpener } from "../../reading/signal-opener.ts";
 import type { SessionFilter } from "../../recordings/sessions/sessions.ts";
 import { type Reader, readerOf } from "../../reports/member-signals.ts";
 import { SUMMARY } from "../../reports/person-results.ts";
@@ -22,7 +22,7 @@ const MAX_UNREADY = 12;
 /** Dependencies of {@link PersonProgress}. */
 export interface PersonProgressContext {
 	readonly access: Pick<ReportAccess, "attendedBy" | "attendedByEach">;
-	readonly exports: Pick<Exports, "catalogue">;
+	readonly opener: SignalOpener;
 	readonly results: Pick<SessionResults, "lookUp">;
 }
 
@@ -85,7 +85,7 @@ export class PersonProgress {
 		personId: string,
 		{ before, kind, limit, trends }: ProgressQuery,
 	): Promise<Progress> {
-		const reader = readerOf(this.#context.exports, who);
+		const reader = readerOf(this.#context.opener, who);
 		const filter = {
 			before: before === undefined ? undefined : new Date(before),
 			isUnpacedPractice: kind === "resting",
@@ -130,8 +130,8 @@ export class PersonProgress {
 
 	/** Returns the resonance rate that a person's reports have named last, with the ratio at which it was tested. */
 	async resonance(who: Identity, personId: string): Promise<Resonance> {
-		const { access, exports, results } = this.#context;
-		const reader = readerOf(exports, who);
+		const { access, opener, results } = this.#context;
+		const reader = readerOf(opener, who);
 		let tests = 0;
 		for await (const attendance of access.attendedBy(who, personId, { minPacerRates: MIN_TESTED_RATES })) {
 			const { outline, plan } = attendance.subject;

@@ -8,7 +8,7 @@ import {
 import type { ProgressEntry, ProgressSummary, Trends } from "@sensocto/protocol/schemas";
 import type { Clock } from "@sensocto/supervision";
 import type { Identity } from "../../../policy/identity.ts";
-import type { Exports } from "../../exports/exports.ts";
+import type { SignalOpener } from "../../reading/signal-opener.ts";
 import { type Reader, readerOf } from "../../reports/member-signals.ts";
 import { RECENT_MS } from "./hosted-people.ts";
 import type { PersonProgress } from "./person-progress.ts";
@@ -21,7 +21,7 @@ const MIN_SESSIONS = 3;
 /** Dependencies of {@link ProgressSummaries}. */
 export interface ProgressSummariesContext {
 	readonly clock: Pick<Clock, "now">;
-	readonly exports: Pick<Exports, "catalogue">;
+	readonly opener: SignalOpener;
 	readonly progress: Pick<PersonProgress, "recent">;
 }
 
@@ -54,7 +54,7 @@ export class ProgressSummaries {
 
 	/** Returns the summaries in the order of the query. @throws SensoctoError `too_many_analyses` */
 	async list(who: Identity, { only, people, trends }: SummariesQuery): Promise<Summaries> {
-		const reader = readerOf(this.#context.exports, who);
+		const reader = readerOf(this.#context.opener, who);
 		const all = await this.#read({ ...reader, isAudited: only === undefined }, people, trends);
 		const pending = all.filter((summary) => summary.trends === undefined).map(({ id }) => id);
 		if (only === undefined) return { summaries: all, pending };

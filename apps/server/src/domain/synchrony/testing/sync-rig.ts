@@ -2,7 +2,7 @@ import { type SynchronyKind, type SynchronyUpdate, typeOfAttribute } from "@sens
 import { Supervisor } from "@sensocto/supervision";
 import { FakeClock, SeededRng } from "@sensocto/testkit";
 import { type SynchronyReading, Wires } from "../../../bio/wires.ts";
-import type { HistoryQuery, HistoryResponse } from "../../../storage/history/read/history-reader.ts";
+import type { Overview, Signal } from "../../reading/signal.ts";
 import type { Attribute } from "../../samples/attribute.ts";
 import { AttributeStore } from "../../samples/attribute-store.ts";
 import { Registry } from "../../sensor-index/registry.ts";
@@ -32,7 +32,7 @@ export class SyncRig {
 	readonly #supervisor: Supervisor;
 	computer!: SyncComputer;
 	/** Stub for history queries. */
-	stored: (query: HistoryQuery) => HistoryResponse | undefined = () => undefined;
+	stored: (signal: Pick<Signal, "attributeId" | "sensorId">) => Overview | undefined = () => undefined;
 
 	constructor() {
 		this.wires.synchrony.consume("test", (reading) => this.carried.push(reading));
@@ -43,7 +43,10 @@ export class SyncRig {
 				registry,
 				watches,
 				wires,
-				history: { read: async (query) => this.stored(query) },
+				opener: {
+					openLive: (_who, sensorId, attributeId) =>
+						({ overview: async () => this.stored({ attributeId, sensorId }) }) as unknown as Signal,
+				},
 				random: () => rng.next(),
 			});
 			return this.computer;

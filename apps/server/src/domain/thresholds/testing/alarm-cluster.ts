@@ -5,7 +5,7 @@ import { pino } from "pino";
 import { MemoryCluster } from "../../../infrastructure/cluster/testing/memory-cluster.ts";
 import type { DatabaseAccess } from "../../../infrastructure/database/database.ts";
 import { PermanentFailure } from "../../../infrastructure/outbound/permanent-failure.ts";
-import type { HistoryQuery } from "../../../storage/history/read/history-reader.ts";
+import type { TimeRange } from "../../reading/signal.ts";
 import { DeviceClock } from "../../samples/times/device-clock.ts";
 import type { Registry } from "../../sensor-index/registry.ts";
 import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
@@ -17,7 +17,7 @@ import type { Alarm } from "../alarm-state.ts";
 import { Downtime, INTERRUPTION_MS } from "../downtime.ts";
 import type { Notice } from "../notice-pacer.ts";
 import { type ArrivalsRow, SharedArrivals } from "../shared-arrivals.ts";
-import type { ReadHistory } from "../stored-interval.ts";
+import type { LastSamples } from "../stored-interval.ts";
 import type { Barrier, ThresholdAccess } from "../threshold-access.ts";
 import { thresholdView } from "../threshold-view.ts";
 import { ThresholdWatch } from "../threshold-watch.ts";
@@ -237,7 +237,9 @@ export class AlarmCluster {
 			watchers: live.watchers,
 			graceMs: GRACE_MS,
 			access: this.#access,
-			readHistory: (query) => this.#readHistory(query),
+			openSignal: (threshold) => ({
+				overview: (range) => this.#readHistory(range, this.#access.sampleFilter(threshold)),
+			}),
 			retries: { run: async (_, step) => void (await step()) },
 			isResponsible: () => (this.#owner ?? this.nodes[0])?.live === live,
 			onSensorChange: (listener) => this.#sensorChanges.add(listener),
@@ -441,8 +443,11 @@ export class AlarmCluster {
 		return record;
 	}
 
-	#readHistory({ fromMs, toMs }: HistoryQuery): ReturnType<ReadHistory> {
-		const samples = this.#stored.filter(([time]) => time >= fromMs && time <= toMs);
+	#readHistory(
+		{ from, to }: TimeRange,
+		isSeen: (time: number) => boolean,
+	): ReturnType<LastSamples["overview"]> {
+		const samples = this.#stored.filter(([time]) => time >= from && time <= to && isSeen(time));
 		const [dt, v] = [samples.map(([time]) => time), samples.map(([, value]) => value as JsonValue)];
 		return Promise.resolve({ attribute_id: "level", attribute_type: "numeric", t0: 0, dt, v });
 	}

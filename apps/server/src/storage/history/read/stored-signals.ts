@@ -34,13 +34,7 @@ const MAX_FIRST_PAGE_MS = HOUR_MS;
 /** Minimum duration of one page, in ms. Chunks are not split more finely than this. */
 const MIN_PAGE_MS = 60_000;
 
-/** The columns that the owner's settings override. */
-const GIVEN: Readonly<Record<string, string>> = {
-	attribute_type: "coalesce(g.attribute_type, a.attribute_type) as attribute_type",
-	unit: "coalesce(g.unit, a.unit) as unit",
-};
-
-/** Returns the attributes of one or more sensors that have history, in order of creation, with the types and units that the owner has set. */
+/** Returns the attributes of one or more sensors that have history, in order of creation. */
 export function findSignals(
 	reader: HistoryReader,
 	sensorIds: string | readonly string[],
@@ -48,13 +42,12 @@ export function findSignals(
 ): Promise<StoredSignal[]> {
 	return reader.queryQueued<StoredSignal>(
 		sensorIds,
-		`select ${SERIES_COLUMNS.map((column) => GIVEN[column] ?? `a.${column}`).join(", ")}, a.display_name, a.provenance,
+		`select ${SERIES_COLUMNS.map((column) => `a.${column}`).join(", ")}, a.display_name, a.provenance,
 				a.derived_from, s.external_id as sensor_id, s.name as sensor_name, s.source,
 				(select coalesce(json_agg(json_build_object('kind', kind, 'from', from_ms, 'to', to_ms)), '[]')
 					from beat_corrections c
 					where c.sensor_id = s.external_id and c.attribute_id = regexp_replace(a.attribute_id, '_rr$', '')) as corrections
 			from sensor_attributes a join sensors s on s.id = a.sensor_id
-				left join given_names g on g.sensor_id = s.external_id and g.attribute_id = a.attribute_id
 			where s.external_id = any($1::text[]) and s.removed_at is null and ($2::text[] is null or a.attribute_id = any($2))
 			order by a.created_at, a.series_id`,
 		[[sensorIds].flat(), attributeIds ?? null],
@@ -132,18 +125,6 @@ export async function firstTime(
 	for (const range of ranges)
 		for await (const { times } of readSignal(reader, signal, range, 1)) return times[0];
 	return undefined;
-}
-
-/** Returns the time in ms of a sensor's first sample within a range, or Infinity. */
-export async function firstTimeOfSensor(
-	reader: HistoryReader,
-	sensorId: string,
-	range: TimeRange,
-): Promise<number> {
-	let first = Number.POSITIVE_INFINITY;
-	for (const signal of await findSignals(reader, sensorId, undefined))
-		first = Math.min(first, (await firstTime(reader, signal, [range])) ?? first);
-	return first;
 }
 
 async function collect(

@@ -14,7 +14,7 @@ import {
 import { readGapCauses } from "../../../storage/history/read/read-gap-causes.ts";
 import type { TimeRange } from "../../../storage/history/read/stored-hours.ts";
 import { gapMs, type StoredSeries } from "../../../storage/history/read/stored-series.ts";
-import { ALL_TIME, findSignals } from "../../../storage/history/read/stored-signals.ts";
+import { ALL_TIME } from "../../../storage/history/read/stored-signals.ts";
 
 type Outage = NonNullable<HistoryResponse["outages"]>[number];
 
@@ -29,13 +29,13 @@ interface SurroundingsQuery {
 /** The readable times that adjoin a response's range, if a neighbour is needed there. */
 type Sides = Readonly<Record<"before" | "after", TimeRange | undefined>>;
 
-/** Returns the range from a sensor's first to its last readable sample, in whole ms of device time. */
+/** Returns the range from the first to the last readable sample of a sensor's series, in whole ms of device time. */
 export async function readExtent(
 	reader: HistoryReader,
 	sensorId: string,
+	signals: readonly StoredSeries[],
 	readable: readonly TimeRange[],
 ): Promise<TimeRange | null> {
-	const signals = await findSignals(reader, sensorId, undefined);
 	const ranges = clipRanges(readable, ALL_TIME);
 	return reader.runQueued(sensorId, async (client, obtain) => {
 		const first = await edgeTime({ client, obtain }, signals, ranges, "first");

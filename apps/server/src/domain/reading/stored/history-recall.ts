@@ -23,9 +23,9 @@ const GAP_INTERVALS = 3;
  */
 export class HistoryRecall {
 	readonly #reader: Pick<HistoryReader, "read">;
-	readonly #registry: Registry<SensorRecord>;
+	readonly #registry: Pick<Registry<SensorRecord>, "lookup">;
 
-	constructor(reader: Pick<HistoryReader, "read">, registry: Registry<SensorRecord>) {
+	constructor(reader: Pick<HistoryReader, "read">, registry: Pick<Registry<SensorRecord>, "lookup">) {
 		this.#reader = reader;
 		this.#registry = registry;
 	}

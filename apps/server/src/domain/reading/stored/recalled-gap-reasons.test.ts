@@ -7,8 +7,8 @@ import type { RepoReplicatorPool } from "../../../storage/history/write/repo-rep
 import { AttributeStore } from "../../samples/attribute-store.ts";
 import { Registry } from "../../sensor-index/registry.ts";
 import { SensorRecord } from "../../sensor-index/sensor-record.ts";
+import { HistoryRecorder } from "../../sensors/recall/history-recorder.ts";
 import { HistoryRecall } from "./history-recall.ts";
-import { HistoryRecorder } from "./history-recorder.ts";
 
 const T = Date.UTC(2026, 0, 1);
 const DAY = 86_400_000;

@@ -1,0 +1,44 @@
+import type { DatabasePart } from "../../infrastructure/database/part.ts";
+import type { Base } from "../../part.ts";
+import type { AuditPart } from "../../storage/audit/part.ts";
+import type { HistoryPart } from "../../storage/history/part.ts";
+import { READER } from "../../storage/history/read/reader-key.ts";
+import type { MirrorsPart } from "../mirrors/part.ts";
+import type { SensorIndexPart } from "../sensor-index/part.ts";
+import type { SensorsPart } from "../sensors/part.ts";
+import { SignalOpener } from "./signal-opener.ts";
+import { StoredTimes } from "./stored-times.ts";
+
+interface Dependencies {
+	readonly audit: AuditPart;
+	readonly database: DatabasePart;
+	readonly history: HistoryPart;
+	readonly mirrors: MirrorsPart;
+	readonly sensorIndex: SensorIndexPart;
+	readonly sensors: SensorsPart;
+}
+
+/** The one way to read a signal's history. */
+export function readingPart(
+	{ parts }: Base,
+	{ audit, database, history, mirrors, sensorIndex, sensors }: Dependencies,
+) {
+	const { given, idResolver, ownership, registry } = sensorIndex;
+	const reader = history[READER];
+	const opener = new SignalOpener({
+		given,
+		idResolver,
+		ownership,
+		reader,
+		registry,
+		audit: audit.log,
+		database: database.ref,
+		reads: database.reads,
+		settled: mirrors.flushHistory,
+		stored: { find: (ids) => sensors.removals.stored(ids) },
+		summaryOf: (id) => sensors.directory.peek()?.get(id),
+	});
+	return parts.make({}, { opener, storedTimes: new StoredTimes(reader) });
+}
+
+export type ReadingPart = ReturnType<typeof readingPart>;

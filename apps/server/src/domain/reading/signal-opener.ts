@@ -1,0 +1,240 @@
+import { readAttributeName, SensoctoError } from "@sensocto/protocol";
+import { knowsSignal } from "../../policy/computed-values.ts";
+import type { Identity } from "../../policy/identity.ts";
+import { ALL_HISTORY, latestRanges, may, readableRanges } from "../../policy/may.ts";
+import type { SensorResource } from "../../policy/resources.ts";
+import type { AuditLog } from "../../storage/audit/audit-log.ts";
+import type { Ownership } from "../sensor-index/ownership.ts";
+import type { SensorIdResolver } from "../sensor-index/sensor-id-resolver.ts";
+import type { Signal, TimeRange } from "./signal.ts";
+import { type SensorDescription, SignalCatalogue, type SignalCatalogueContext } from "./signal-catalogue.ts";
+import { HistorySignal, type HistorySignalContext, type Opening } from "./stored/history-signal.ts";
+
+/** Dependencies of {@link SignalOpener}. */
+export interface SignalOpenerContext extends HistorySignalContext, SignalCatalogueContext {
+	readonly audit: Pick<AuditLog, "recordCopy" | "recordRead">;
+	readonly idResolver: Pick<SensorIdResolver, "resolveForReading">;
+	readonly ownership: Pick<Ownership, "resource">;
+}
+
+/** Options for opening the signals of a sensor. */
+export interface SensorOptions {
+	/** Default: all. */
+	readonly attributeIds?: readonly string[] | undefined;
+	/** The clock offsets that a session or recording has stored, in ms, by sensor id. */
+	readonly clockOffsets?: ReadonlyMap<string, number> | undefined;
+	/** False for a copy, which has its own audit entry, and for work whose results no one receives. Default: true. */
+	readonly isAudited?: boolean;
+	/** Shares the lookups of a request that opens many times. */
+	readonly catalogue?: SignalCatalogue | undefined;
+}
+
+/** A sensor with stored signals, opened for one caller. */
+export interface OpenedSensor {
+	readonly id: string;
+	readonly requestedId: string;
+	/** The signals that the caller may know, in order of creation. */
+	readonly signals: readonly Signal[];
+	/** The device times that the caller may read, in order. Never empty. */
+	readonly readable: readonly TimeRange[];
+	/** The clock offset for which `readable` applies, in ms. */
+	readonly readableOffsetMs: number;
+	/** The clock offset that converts stored samples to server time, in ms. Null while unknown. */
+	readonly storedOffsetMs: number | null;
+	/** Returns undefined for a sensor that the server computes. */
+	describe(): Promise<SensorDescription | undefined>;
+	/** Writes the audit entry of a copy. Call it once the copy can no longer be rejected. */
+	logCopy(action: "export" | "replay", details: object): void;
+}
+
+/** A caller's access to one sensor. */
+interface Access extends Omit<Opening, "attributeId"> {
+	readonly who: Identity;
+	readonly sensor: SensorResource;
+}
+
+/**
+ * Opens signals for callers. It is the only way to the history.
+ *
+ * 1. A caller who may not see a sensor's past gets the same error as for a sensor that does not exist.
+ * 2. A caller may know a signal if the policy reveals its name, or if it has a sample that the caller may read.
+ * 3. Grants are converted to device time with the offset that a recording has stored, or else with the sensor's latest.
+ *    A clock whose offset is unknown counts as correct.
+ * 4. Opening a sensor is a read for the audit log, because a stored result can replace its samples. A single signal
+ *    writes the entry when it reads a readable time.
+ */
+export class SignalOpener {
+	readonly #context: SignalOpenerContext;
+
+	constructor(context: SignalOpenerContext) {
+		this.#context = context;
+	}
+
+	/**
+	 * Opens one signal. For a listed sensor this normally takes no query, so an overview can work without the database.
+	 *
+	 * @param name The attribute's id, or the name that its device gave it.
+	 * @throws SensoctoError `sensor_not_found`, `attribute_not_found`, `storage_unavailable`
+	 */
+	async open(who: Identity, requestedId: string, name: string): Promise<Signal> {
+		const access = await this.#access(who, requestedId);
+		const attributeId = readAttributeName(name)?.id ?? name;
+		if (!(await this.#knows(access, attributeId)))
+			throw new SensoctoError("attribute_not_found", { attribute_id: name });
+		const onRead = (): void => this.#context.audit.recordRead(who, access.sensor);
+		return new HistorySignal(this.#context, { ...access, attributeId, name, onRead });
+	}
+
+	/**
+	 * Opens the past of a signal that a caller follows live: the times that have been readable without a gap until now.
+	 * Like the live values, it has no audit entry.
+	 *
+	 * @param sensorId The actual id.
+	 */
+	openLive(who: Identity, sensorId: string, attributeId: string): Signal {
+		const ranges = readableRanges(
+			who,
+			this.#context.ownership.resource(sensorId),
+			this.clockOffsetOf(sensorId),
+		);
+		const readable = ranges.filter(({ to }) => to === Number.POSITIVE_INFINITY);
+		return new HistorySignal(this.#context, { attributeId, readable, sensorId, catalogue: this.catalogue() });
+	}
+
+	/**
+	 * Opens the samples that can be a signal's last value for the owner of an alarm, who may lack access to the history.
+	 * The samples must therefore not reach the owner. Like the live values, it has no audit entry.
+	 *
+	 * @param sensorId The actual id.
+	 */
+	openForAlarm(who: Identity, sensorId: string, attributeId: string): Signal {
+		const readable = latestRanges(
+			who,
+			this.#context.ownership.resource(sensorId),
+			this.clockOffsetOf(sensorId),
+		);
+		return new HistorySignal(this.#context, { attributeId, readable, sensorId, catalogue: this.catalogue() });
+	}
+
+	/**
+	 * Opens the stored signals of sensors, once the samples that were ingested so far are stored. A listed sensor without
+	 * such signals is omitted.
+	 *
+	 * @throws SensoctoError `sensor_not_found`, `history_not_shared`, `storage_unavailable`, and `attribute_not_found` if
+	 * none of the sensors has a requested attribute
+	 */
+	async openSensors(
+		who: Identity,
+		requestedIds: readonly string[],
+		{ catalogue = this.catalogue(), isAudited = true, ...options }: SensorOptions = {},
+	): Promise<OpenedSensor[]> {
+		const { audit, idResolver, ownership, registry } = this.#context;
+		await catalogue.settle();
+		const sensors: OpenedSensor[] = [];
+		for (const id of requestedIds) {
+			const sensor = await this.openForCopy(who, id, { ...options, catalogue });
+			if (sensor !== undefined) sensors.push(sensor);
+			else if (options.attributeIds === undefined && !registry.lookup(idResolver.resolveForReading(who, id)))
+				throw new SensoctoError("sensor_not_found", { sensor_id: id });
+		}
+		const found = new Set(sensors.flatMap(({ signals }) => signals.map(({ attributeId }) => attributeId)));
+		const missing = options.attributeIds?.find((id) => !found.has(id));
+		if (missing !== undefined) throw new SensoctoError("attribute_not_found", { attribute_id: missing });
+		if (isAudited) for (const { id } of sensors) audit.recordRead(who, ownership.resource(id));
+		return sensors;
+	}
+
+	/**
+	 * Opens the signals that a sensor has stored already. The audit entry is left to {@link OpenedSensor.logCopy}.
+	 *
+	 * @returns Undefined if it has none.
+	 * @throws SensoctoError `sensor_not_found`, `history_not_shared`, `storage_unavailable`
+	 */
+	async openForCopy(
+		who: Identity,
+		requestedId: string,
+		{ attributeIds, catalogue = this.catalogue(), clockOffsets }: Omit<SensorOptions, "isAudited"> = {},
+	): Promise<OpenedSensor | undefined> {
+		const { audit, ownership } = this.#context;
+		const { id } = this.#resolve(who, requestedId);
+		const rows = await catalogue.signals(id, attributeIds);
+		if (rows.length === 0) return undefined;
+		const recordedOffsetMs = clockOffsets?.get(id);
+		const storedOffsetMs = recordedOffsetMs ?? (await catalogue.storedOffset(id));
+		const readableOffsetMs = recordedOffsetMs ?? (await this.#latestOffset(id, catalogue));
+		const sensor = ownership.resource(id);
+		const readable = readableRanges(who, sensor, readableOffsetMs);
+		if (readable.length === 0) throw new SensoctoError("history_not_shared");
+		const access = { catalogue, readable, recordedOffsetMs, sensor, who, sensorId: id };
+		const signals: Signal[] = [];
+		for (const row of rows) {
+			const opening = { ...access, row, attributeId: row.attribute_id };
+			if (await this.#knows(opening, row.attribute_id))
+				signals.push(new HistorySignal(this.#context, opening));
+		}
+		return {
+			id,
+			requestedId,
+			signals,
+			readable,
+			readableOffsetMs,
+			storedOffsetMs,
+			describe: () => catalogue.describeSensor(id),
+			logCopy: (action, details) => audit.recordCopy(who, ownership.resource(id), action, details),
+		};
+	}
+
+	/**
+	 * Returns the range that covers the extents of all of a sensor's signals, or null if they have no readable sample.
+	 * @throws SensoctoError `sensor_not_found`, `storage_unavailable`
+	 */
+	async extent(who: Identity, requestedId: string): Promise<TimeRange | null> {
+		const { catalogue, readable, sensor, sensorId } = await this.#access(who, requestedId);
+		const extent = await catalogue.extent(sensorId, await catalogue.signals(sensorId), readable);
+		if (readable.length > 0) this.#context.audit.recordRead(who, sensor);
+		return extent;
+	}
+
+	/** Returns a new catalogue for the lookups of one request. Each opening still checks the permissions. */
+	catalogue(): SignalCatalogue {
+		return new SignalCatalogue(this.#context);
+	}
+
+	/** Returns the latest clock offset of a listed sensor: server time minus device time, in ms. */
+	clockOffsetOf(sensorId: string): number {
+		return this.#context.registry.lookup(sensorId)?.clockOffsetMs ?? 0;
+	}
+
+	async #latestOffset(sensorId: string, catalogue: SignalCatalogue): Promise<number> {
+		if (this.#context.registry.lookup(sensorId) !== undefined) return this.clockOffsetOf(sensorId);
+		return (await catalogue.storedOffset(sensorId)) ?? 0;
+	}
+
+	#resolve(who: Identity, requestedId: string): SensorResource {
+		const { idResolver, ownership } = this.#context;
+		const sensor = ownership.resource(idResolver.resolveForReading(who, requestedId));
+		if (!may(who, "see past", sensor))
+			throw new SensoctoError("sensor_not_found", { sensor_id: requestedId });
+		return sensor;
+	}
+
+	async #access(who: Identity, requestedId: string): Promise<Access> {
+		const sensor = this.#resolve(who, requestedId);
+		const catalogue = this.catalogue();
+		// Access to all times does not depend on the clock, whose offset can take a query.
+		const offsetMs = readsAllTimes(who, sensor) ? 0 : await this.#latestOffset(sensor.id, catalogue);
+		return { catalogue, sensor, who, sensorId: sensor.id, readable: readableRanges(who, sensor, offsetMs) };
+	}
+
+	/** Whether the caller may learn that a signal exists. The checks that need a query come last. */
+	async #knows({ catalogue, readable, row, sensor, who }: Access, attributeId: string): Promise<boolean> {
+		if (knowsSignal(who, sensor, attributeId, undefined)) return true;
+		if (knowsSignal(who, sensor, attributeId, await catalogue.lastTime(sensor.id, attributeId))) return true;
+		return catalogue.hasSamples({ attributeId, row, sensorId: sensor.id }, readable);
+	}
+}
+
+function readsAllTimes(who: Identity, sensor: SensorResource): boolean {
+	const [first] = readableRanges(who, sensor, 0);
+	return first?.from === ALL_HISTORY && first.to === Number.POSITIVE_INFINITY;
+}

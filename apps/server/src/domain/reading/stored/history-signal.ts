@@ -1,0 +1,208 @@
+import type { SamplePage } from "@sensocto/formats";
+import { phrase, SensoctoError, typeOfAttribute } from "@sensocto/protocol";
+import { clipRanges, intersectRanges } from "../../../policy/grants.ts";
+import { fieldNames, findSeries, type HistoryReader } from "../../../storage/history/read/history-reader.ts";
+import { MinuteReader } from "../../../storage/history/read/minute-reader.ts";
+import type { StoredSeries } from "../../../storage/history/read/stored-series.ts";
+import { ALL_TIME, readSignal, type StoredSignal } from "../../../storage/history/read/stored-signals.ts";
+import type { DisplaySettingsStore } from "../../sensor-index/display-settings.ts";
+import type { Registry } from "../../sensor-index/registry.ts";
+import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
+import type {
+	Field,
+	Minutes,
+	NeighbourOptions,
+	Overview,
+	OverviewOptions,
+	PageSize,
+	Signal,
+	SignalDescription,
+	TimeRange,
+} from "../signal.ts";
+import { touches } from "../signal.ts";
+import type { SignalCatalogue } from "../signal-catalogue.ts";
+import { HistoryRecall } from "./history-recall.ts";
+import { readRanges } from "./read-ranges.ts";
+import { withSurroundings } from "./read-surroundings.ts";
+
+/** Dependencies of {@link HistorySignal}. */
+export interface HistorySignalContext {
+	readonly given: Pick<DisplaySettingsStore, "of">;
+	readonly reader: HistoryReader;
+	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
+}
+
+/** The result of opening a signal. */
+export interface Opening extends Pick<Signal, "attributeId" | "readable" | "sensorId"> {
+	readonly catalogue: SignalCatalogue;
+	/** The name that the caller used, for errors. Default: the id. */
+	readonly name?: string;
+	/** The signal's row, if it has been looked up. */
+	readonly row?: StoredSignal;
+	/** The clock offset that a session or recording has stored, in ms. */
+	readonly recordedOffsetMs?: number | undefined;
+	/** Called when a readable time of an existing signal is read. */
+	readonly onRead?: () => void;
+}
+
+/** A signal whose samples are in the history. */
+export class HistorySignal implements Signal {
+	readonly sensorId: string;
+	readonly attributeId: string;
+	readonly readable: readonly TimeRange[];
+	readonly #context: HistorySignalContext;
+	readonly #opening: Opening;
+	#description: Promise<SignalDescription> | undefined;
+
+	constructor(context: HistorySignalContext, opening: Opening) {
+		this.sensorId = opening.sensorId;
+		this.attributeId = opening.attributeId;
+		this.readable = opening.readable;
+		this.#context = context;
+		this.#opening = opening;
+	}
+
+	describe(): Promise<SignalDescription> {
+		this.#description ??= this.#describe();
+		return this.#description;
+	}
+
+	async extent(): Promise<TimeRange | null> {
+		const row = await this.#row();
+		return this.#opening.catalogue.extent(this.sensorId, [row], this.#toRead([ALL_TIME]));
+	}
+
+	async *pages(range: TimeRange, { isStrict, samples }: PageSize): AsyncGenerator<SamplePage> {
+		const row = await this.#row();
+		for (const part of this.#toRead(clipRanges([range], ALL_TIME)))
+			yield* readSignal(this.#context.reader, row, part, samples, isStrict) as AsyncGenerator<SamplePage>;
+	}
+
+	async overview(range: TimeRange, { acceptsFallback, ...points }: OverviewOptions): Promise<Overview> {
+		const { reader, registry } = this.#context;
+		const source = acceptsFallback ? new HistoryRecall(reader, registry) : reader;
+		const parts = clipRanges(this.readable, range);
+		const query = { ...points, sensorId: this.sensorId, attributeId: this.attributeId };
+		const stored = await readRanges(source, query, parts);
+		if (stored === undefined) throw this.#notFound();
+		if (parts.length > 0) this.#opening.onRead?.();
+		return this.#asGiven({ ...stored, from: range.from, to: range.to });
+	}
+
+	neighbours(overview: Overview, options: NeighbourOptions): Promise<Overview> {
+		return withSurroundings(this.#context.reader, overview, { ...options, readable: this.readable });
+	}
+
+	async minutes<Result>(
+		name: string | undefined,
+		compute: (minutes: Minutes) => Promise<Result>,
+	): Promise<Result> {
+		const run = await this.#context.reader.runQueued(this.sensorId, async (client, obtain) => {
+			const series = await findSeries(client, this);
+			if (series === undefined) return undefined;
+			const index = indexOfField(series, name);
+			const reader = new MinuteReader(client, obtain, series, index);
+			return { result: await compute(this.#readableMinutes(reader, fieldOf(this.#asGiven(series), index))) };
+		});
+		// An error inside the snapshot would cost its connection.
+		if (run === undefined) throw this.#notFound();
+		return run.result;
+	}
+
+	#readableMinutes(reader: MinuteReader, field: Field): Minutes {
+		return {
+			field,
+			read: async (range, visit) => {
+				for (const part of this.#toRead([range])) await reader.read(part, visit);
+			},
+			readSamples: async (range, visit) => {
+				for (const part of this.#toRead([range])) await reader.readSamples(part, visit);
+			},
+			findKnown: (end, ranges) => reader.findKnown(end, this.#toRead(ranges)),
+			hasExpired: async (range) => {
+				for (const part of this.#toRead([range])) if (await reader.hasExpired(part)) return true;
+				return false;
+			},
+		};
+	}
+
+	/** Returns the readable parts of ranges that are about to be read. */
+	#toRead(ranges: readonly TimeRange[]): TimeRange[] {
+		const parts = intersectRanges(this.readable, ranges);
+		if (parts.length > 0) this.#opening.onRead?.();
+		return parts;
+	}
+
+	async #describe(): Promise<SignalDescription> {
+		const { attributeId, sensorId } = this;
+		const { catalogue, recordedOffsetMs } = this.#opening;
+		const row = this.#asGiven(await this.#row());
+		const type = typeOfAttribute(row);
+		const isVector = row.value_kind !== "jsonb" && type.shape === "vector";
+		const fields = Array.from({ length: isVector ? row.stride : 0 }, (_, index) => {
+			const { name = `value_${index}`, unit = null } = type.fields[index] ?? {};
+			return { name, unit };
+		});
+		return {
+			sensorId,
+			sensorName: this.#context.registry.lookup(sensorId)?.name ?? row.sensor_name,
+			attributeId,
+			attributeType: row.attribute_type,
+			displayName: row.display_name,
+			unit: row.unit,
+			rateHz: row.sampling_rate_hz,
+			provenance: row.provenance,
+			derivedFrom: row.derived_from,
+			source: row.source,
+			clockOffsetMs: recordedOffsetMs ?? (await catalogue.storedOffset(sensorId)),
+			precision: row.value_kind === "jsonb" ? "json" : bitsOf(row),
+			fields,
+			corrections: row.corrections.filter((each) => touches(each, this.readable)),
+		};
+	}
+
+	async #row(): Promise<StoredSignal> {
+		const { catalogue, row } = this.#opening;
+		const found = row ?? (await catalogue.signals(this.sensorId, [this.attributeId]))[0];
+		if (found === undefined) throw this.#notFound();
+		return found;
+	}
+
+	/** Applies the type and the unit that the owner has set. */
+	#asGiven<Typed extends Pick<StoredSeries, "attribute_type" | "unit">>(stored: Typed): Typed {
+		const given = this.#context.given.of(this.sensorId)?.attributes.get(this.attributeId);
+		return {
+			...stored,
+			attribute_type: given?.type ?? stored.attribute_type,
+			unit: given?.unit ?? stored.unit,
+		};
+	}
+
+	#notFound(): SensoctoError {
+		return new SensoctoError("attribute_not_found", { attribute_id: this.#opening.name ?? this.attributeId });
+	}
+}
+
+const bitsOf = ({ value_kind }: StoredSeries): 32 | 64 => (value_kind === "float4" ? 32 : 64);
+
+function indexOfField(series: StoredSeries, name: string | undefined): number {
+	const names = fieldNames(series);
+	const index = names.findIndex((each) => name === undefined || each === name);
+	if (index !== -1) return index;
+	const received =
+		names.length === 0
+			? phrase`statistics need numbers, but ${series.attribute_id} has text or structured values`
+			: phrase`the field must be one of ${names.join(", ")}`;
+	throw new SensoctoError("validation_failed", { received });
+}
+
+function fieldOf(series: StoredSeries, index: number): Field {
+	const type = typeOfAttribute(series);
+	return {
+		type,
+		name: fieldNames(series)[index]!,
+		unit: type.fields[index]?.unit ?? series.unit,
+		rateHz: series.sampling_rate_hz,
+		precision: bitsOf(series),
+	};
+}

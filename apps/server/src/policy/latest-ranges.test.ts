@@ -1,0 +1,53 @@
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import { type Grant, type ReadableRange, UNLIMITED } from "./grants.ts";
+import { latestRanges, may, readableRanges, seesLatest } from "./may.ts";
+import { followShift } from "./shifted-grants.ts";
+import { room, sensor, shared, user } from "./testing/fixtures.ts";
+
+const TIMES = Array.from({ length: 160 }, (_, index) => index - 40);
+
+const range = fc.tuple(fc.nat(60), fc.nat(20)).map(([from, length]) => ({ from, to: from + length }));
+
+/** A closed grant and a later open one, which may have an exception and follow a shift. */
+const sharing = fc
+	.record({
+		first: range,
+		pauseMs: fc.nat(10),
+		except: fc.option(range, { nil: undefined }),
+		shifts: fc.array(fc.tuple(range, fc.integer({ min: -30, max: 30 })), { maxLength: 2 }),
+		history: fc.constantFrom("none", "hosts", "members"),
+	})
+	.map(({ except, first: { from, to }, history, pauseMs, shifts }) => {
+		const grant = { ...UNLIMITED, audience: history };
+		let grants: Grant[] = [
+			{ ...grant, from, until: to, deviceFrom: from, deviceUntil: to },
+			{ ...grant, except, from: to + pauseMs, deviceFrom: to + pauseMs },
+		];
+		for (const [source, by] of shifts) grants = grants.map((each) => followShift(each, source, by, 0));
+		return shared("zoe", { history }, grants);
+	});
+
+const sensors = fc
+	.tuple(fc.array(sharing, { maxLength: 2 }), sharing, fc.constantFrom("public", "room"))
+	.map(([ofRooms, publicSharing, visibility]) => {
+		const rooms = ofRooms.map((each) => [room(false, { ann: "member", zoe: "member" }), each]);
+		return sensor({ publicSharing, rooms, visibility, owner: "zoe" });
+	});
+
+const callers = fc.constantFrom(user("ann"), user("zoe"), user("stranger"), user("root", "admin"));
+
+const isIn = (ranges: readonly ReadableRange[], time: number) =>
+	ranges.some(({ from, to }) => from <= time && time <= to);
+
+it("covers exactly the samples that a live viewer gets as the newest, or may read", () => {
+	fc.assert(
+		fc.property(sensors, callers, fc.integer({ min: -5, max: 5 }), (resource, who, offsetMs) => {
+			const readable = readableRanges(who, resource, offsetMs);
+			const isSeen = (time: number) => seesLatest(who, resource, time) || isIn(readable, time);
+			const expected = may(who, "see", resource) ? TIMES.filter(isSeen) : [];
+			const ranges = latestRanges(who, resource, offsetMs);
+			expect(TIMES.filter((time) => isIn(ranges, time))).toEqual(expected);
+		}),
+	);
+});
