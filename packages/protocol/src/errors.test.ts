@@ -185,6 +185,7 @@ const STATUSES: Readonly<Record<ErrorCode, number>> = {
 	unknown_code: 404,
 	invalid_ticket: 400,
 	ticket_over: 410,
+	ticket_not_enough: 403,
 	not_connected: 503,
 	led_elsewhere: 409,
 	no_document: 409,

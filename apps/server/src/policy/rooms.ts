@@ -13,7 +13,7 @@ export interface RoomResource {
 	readonly isLobby?: boolean;
 	/** Roles by user id or guest id. */
 	readonly members: ReadonlyMap<string, RoomRole>;
-	/** Members who joined a public room without its code. */
+	/** Members who joined without the code: a public room, or a remote room with a ticket. */
 	readonly uninvited?: ReadonlySet<string>;
 	readonly privacy?: RoomPrivacy;
 	/** Set for a practice room: the id of the person who practises in it, and who is its only member. */
@@ -79,6 +79,10 @@ export const mustWait = (personId: string | null, { hasWaitingRoom, members }: R
 
 /** Whether a role in a room is that of a host. */
 export const isHostRole = (role: RoomRole | undefined): boolean => role === "owner" || role === "admin";
+
+/** Whether a member of a private room has joined it with a ticket, and has not presented its code. */
+export const hasOnlyTicket = (personId: string, { isPublic, uninvited }: RoomResource): boolean =>
+	!isPublic && uninvited?.has(personId) === true;
 
 /** Whether everyone can see a room. */
 export const isOpenToAll = (room: RoomResource): boolean => room.isPublic && !mustWait(null, room);

@@ -57,7 +57,7 @@ export function needsConsent(room: RoomResource, agreed: Terms, owner: string | 
 	);
 }
 
-/** Whether a person belongs to an audience. Joining a public room without its code does not make a stranger one of its `members`. */
+/** Whether a person belongs to an audience. Joining a room without its code does not make a stranger one of its `members`. */
 export function isInAudience(person: Person, audience: Audience, room: RoomResource): boolean {
 	const { id, restrictedTo } = person;
 	if (restrictedTo !== undefined && restrictedTo !== room.id) return false;

@@ -1,4 +1,7 @@
 import { DAY_S } from "@sensocto/protocol";
+import { type Identity, personOf } from "./identity.ts";
+import { may } from "./may.ts";
+import { hasOnlyTicket, type RoomResource } from "./rooms.ts";
 
 /** Lifetime of the ticket that a room code gets, in seconds. */
 export const CODE_TICKET_S = DAY_S;
@@ -24,6 +27,18 @@ export function reachesSamples(
 ): boolean {
 	const mayBeForCode = !hasIssuer && rights === "read" && lifetimeS <= CODE_TICKET_S;
 	return admitsGuests || !mayBeForCode;
+}
+
+/**
+ * Whether a ticket admits a caller as a member on the room's home server. A member sees live signals and stays after the
+ * ticket's revocation, so the caller must be able to join without it.
+ */
+export const admitsAtHome = (who: Identity, room: RoomResource): boolean => may(who, "see", room);
+
+/** Whether a caller gets only what a ticket shares, which excludes the room's code and its calls. */
+export function isLimitedByTicket(who: Identity, room: RoomResource): boolean {
+	const person = personOf(who);
+	return person !== null && hasOnlyTicket(person.id, room) && !may(who, "change", room);
 }
 
 /** A node at a relay in a permission check. */

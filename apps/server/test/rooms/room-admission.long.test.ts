@@ -21,7 +21,7 @@ it.each(["new code", "private", "removal"])("revokes earlier tickets: %s", async
 	else await host.ok("DELETE", `${path}/members/${issuer.id}`);
 	const { encoded: fresh } = await host.ok("GET", `${path}/ticket`);
 	expect((await holder.send("POST", "/api/rooms/join-ticket", { ticket })).body.error).toBe("ticket_over");
-	await holder.ok("POST", "/api/rooms/join-ticket", { ticket: fresh });
+	expect((await holder.ok("POST", "/api/rooms/verify-ticket", { ticket: fresh })).valid).toBe(true);
 });
 
 it.each(["user", "guest"] as const)(

@@ -4,7 +4,7 @@ import { type DocChange, loadAutomerge, namesSensor } from "@sensocto/room-doc";
 import { BUSY, CLI_PROGRAM, launchProcess, waitUntil } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { LoopbackNetwork, networkProblem } from "../../src/storage/iroh/testing/loopback-network.ts";
-import { Caller } from "../harness/access-fixture.ts";
+import { Caller, push } from "../harness/access-fixture.ts";
 import { CrashRig } from "../harness/crash-rig.ts";
 import { DocumentPage } from "../harness/document-page.ts";
 
@@ -178,6 +178,9 @@ describe.skipIf(problem !== undefined)(
 			await waitUntil(async () => (await leader()).state === "refused", {
 				what: "that the link holds no more",
 			});
+			await expect(ask(bob!, "POST", "/api/rooms/join-ticket", { ticket: link })).rejects.toThrow(
+				"ticket_over",
+			);
 			await note(ann!, there, "not for others");
 			await note(bob!, here, "only here");
 			await note(ann!, there, "last");
@@ -202,6 +205,50 @@ describe.skipIf(problem !== undefined)(
 				what: "all in the new room",
 			});
 			expect(await notes(ann!, there)).toEqual(all);
+		});
+
+		it("gives a further holder of the link the copy's annotations, and its signals, call and code only with the code", async () => {
+			const { room: there } = await ask(ann!, "POST", "/api/rooms", { name: "Evening" });
+			await note(ann!, there, "shared");
+			const ticket = await linkTo(there);
+			const { room: here } = await ask(bob!, "POST", "/api/rooms/join-ticket", { ticket });
+			const path = `/api/rooms/${here.id}`;
+			await ask(bob!, "POST", "/api/sensors/strap/data", { heartrate: 70 });
+			await ask(bob!, "POST", `${path}/sensors/strap`, {});
+			await waitUntil(async () => (await notes(bob!, here)).includes("shared"), { what: "the annotation" });
+			const holders = [await Caller.guest(bob!.server), await Caller.user(bob!.server)];
+			for (const holder of holders) {
+				holder.isRemote = true;
+				expect((await holder.ok("POST", "/api/rooms/join-ticket", { ticket })).role).toBe("member");
+				await holder.ok("POST", `${path}/annotations`, { at: 1_000, data: { text: "by a holder" } });
+			}
+			const accessOf = async (holder: Caller) => {
+				holder.server = bob!.server;
+				const socket = await holder.socket();
+				const call = await push(socket, `call:${here.id}`, "phx_join");
+				await socket.close();
+				return {
+					call: "ok" in call,
+					code: (await holder.ok("GET", path)).room.join_code !== null,
+					signals: (await holder.status("/api/export?sensors=strap")) === 200,
+				};
+			};
+			const expectAccess = async (isGiven: boolean) => {
+				for (const holder of holders)
+					expect(await accessOf(holder)).toEqual({ call: isGiven, code: isGiven, signals: isGiven });
+			};
+			const restart = async () => {
+				await bob!.server.process.stop();
+				await bob!.start();
+			};
+			await ask(bob!, "PATCH", path, { is_public: false, calls_enabled: true });
+			await expectAccess(false);
+			await restart();
+			await expectAccess(false);
+			for (const holder of holders) await holder.ok("POST", "/api/rooms/join", { code: here.join_code });
+			await expectAccess(true);
+			await restart();
+			await expectAccess(true);
 		});
 
 		it("shows the home server's members and sensors on the copy, until they are withdrawn or erased", async () => {

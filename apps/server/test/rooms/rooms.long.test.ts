@@ -442,7 +442,7 @@ describe("a room", () => {
 		await Promise.all([piaPage.socket.close(), quinPage.socket.close()]);
 	});
 
-	it("grants a ticket holder the ticket's permissions until the tickets are revoked", async () => {
+	it("issues tickets that admit no outsider as a member, and are valid until they are revoked", async () => {
 		const [tess, ulla, vito] = [await person("tess"), await person("ulla"), await person("vito")];
 		const { id, join_code } = await makeRoom(tess);
 		const at = `/api/rooms/${id}/ticket`;
@@ -462,9 +462,15 @@ describe("a room", () => {
 		expect(writing.deep_link).toBe(`sensocto://room?ticket=${writing.encoded}`);
 
 		const join = async (ticket: string) => (await vito.post("/api/rooms/join-ticket", { ticket })).body;
-		expect((await join(byCode.body.web_url)).role).toBe("viewer");
+		expect((await join(byCode.body.web_url)).error).toBe("ticket_not_enough");
+		expect((await ulla.post("/api/rooms/join-ticket", { ticket: writing.encoded })).body.role).toBe("member");
 		const verify = async (ticket: string) => (await vito.post("/api/rooms/verify-ticket", { ticket })).body;
-		expect(await verify(writing.deep_link)).toMatchObject({ ok: true, valid: true, expired: false });
+		expect(await verify(writing.deep_link)).toMatchObject({
+			ok: true,
+			valid: true,
+			expired: false,
+			may_join: false,
+		});
 		expect(await verify("forged")).toMatchObject({ ok: false, valid: false, error: "invalid_ticket" });
 		expect((await tess.send("DELETE", at)).status).toBe(200);
 		expect(await verify(writing.encoded)).toMatchObject({ ok: true, valid: false, expired: false });

@@ -83,6 +83,11 @@ export const ROOM_ERRORS = defineErrors({
 		expected: "This ticket has expired or was revoked.",
 		advice: "Ask for a new link to the room.",
 	},
+	ticket_not_enough: {
+		status: 403,
+		expected: "A link for other servers and browsers gives no access to a room's signals and calls.",
+		advice: "Join with the room code, which a host can give you.",
+	},
 	not_connected: {
 		status: 503,
 		expected: "Rooms on other servers require direct connections, which are disabled on this server.",

@@ -1,7 +1,7 @@
 import { phrase, type RoomRole, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import type { Retries } from "../../infrastructure/retries.ts";
-import { mustWait } from "../../policy/rooms.ts";
+import { hasOnlyTicket, mustWait } from "../../policy/rooms.ts";
 import type { Room, RoomEvent } from "./room.ts";
 import type { RoomRows } from "./room-rows.ts";
 import type { RoomStore } from "./room-store.ts";
@@ -53,7 +53,10 @@ export class Memberships {
 	): Promise<RoomRole> {
 		return this.#context.store.enqueueFor(room, "members", async () => {
 			const known = room.members.get(id);
-			if (known !== undefined) return known;
+			if (known !== undefined) {
+				if (code !== undefined && hasOnlyTicket(id, room)) await this.#invite(room, { id, isGuest }, known);
+				return known;
+			}
 			if (room.members.size >= MAX_MEMBERS)
 				throw new SensoctoError("room_full", { limit: MAX_MEMBERS, of: phrase`people in a room` });
 			const departure = isGuest
@@ -65,7 +68,7 @@ export class Memberships {
 			if (!isAdmitted && mustWait(id, room)) throw new SensoctoError("waiting_for_host");
 			const role = departure?.wasViewer ? "viewer" : offered;
 			const event: RoomEvent = { kind: "joined", personId: id };
-			const isUninvited = room.isPublic && code === undefined;
+			const isUninvited = code === undefined && (room.isPublic || room.ledElsewhere !== null);
 			const { rows } = this.#context;
 			const now = this.#now;
 			if (isGuest) {
@@ -78,6 +81,16 @@ export class Memberships {
 			this.#setRole(room, id, role, event);
 			return role;
 		});
+	}
+
+	/** Lifts the restrictions of a member who joined with a ticket and has now presented the code. */
+	async #invite(room: Room, { id, isGuest }: Joiner, role: RoomRole): Promise<void> {
+		const { rows } = this.#context;
+		const event: RoomEvent = { kind: "promoted", personId: id };
+		if (isGuest) await rows.guests.set(room.id, id, { is_uninvited: false }, event);
+		else await rows.setMember(room.id, id, { role, isUninvited: false, now: this.#now, event });
+		room.uninvited.delete(id);
+		this.#setRole(room, id, role, event);
 	}
 
 	/** Changes a member's role. If the member becomes the owner, the previous owner becomes an admin. */

@@ -150,7 +150,7 @@ export class RoomRows {
 	async update(id: string, change: Partial<RoomDetails>, now: Date, event: RoomEvent): Promise<void> {
 		// When a room is made private, all of its members count as invited from then on, because the hosts can remove those
 		// they do not want.
-		const isPrivate = sql<boolean>`${change.is_public === false}::boolean`;
+		const isPrivate = sql<boolean>`${change.is_public === false}::boolean and (select is_public from rooms where id = ${id})`;
 		await this.with(id, event)
 			.with("invited_users", (db) =>
 				db
@@ -212,17 +212,14 @@ export class RoomRows {
 	async setMember(
 		roomId: string,
 		userId: string,
-		{
-			event,
-			isUninvited = false,
-			now,
-			role,
-		}: { role: RoomRole; now: Date; event: RoomEvent; isUninvited?: boolean },
+		{ event, isUninvited, now, role }: { role: RoomRole; now: Date; event: RoomEvent; isUninvited?: boolean },
 	): Promise<void> {
 		await this.with(roomId, event)
 			.insertInto("room_memberships")
 			.values({ room_id: roomId, user_id: userId, role, joined_at: now, is_uninvited: isUninvited })
-			.onConflict((conflict) => conflict.columns(["room_id", "user_id"]).doUpdateSet({ role }))
+			.onConflict((conflict) =>
+				conflict.columns(["room_id", "user_id"]).doUpdateSet({ role, is_uninvited: isUninvited }),
+			)
 			.execute();
 	}
 

@@ -180,14 +180,13 @@ export class RoomStore implements Worker {
 	change(room: Room, change: Partial<RoomDetails>): Promise<void> {
 		return this.enqueueFor(room, "settings", async () => {
 			const now = this.#now;
-			const becomesPrivate =
-				(room.isPublic && change.is_public === false) ||
-				(!room.hasWaitingRoom && change.waiting_room === true);
-			const event: RoomEvent = { kind: "changed", ...(becomesPrivate && { revokesTickets: true }) };
+			const becomesPrivate = room.isPublic && change.is_public === false;
+			const revokes = becomesPrivate || (!room.hasWaitingRoom && change.waiting_room === true);
+			const event: RoomEvent = { kind: "changed", ...(revokes && { revokesTickets: true }) };
 			await this.#context.rows.update(room.id, change, now, event);
 			this.#rooms.rekey(room, { details: { ...room.details, ...change } });
 			room.updatedAt = now;
-			if (!room.isPublic) room.uninvited.clear();
+			if (becomesPrivate) room.uninvited.clear();
 			this.#context.audience.roomChanged(room);
 			this.#emit(room, event);
 		});

@@ -144,7 +144,7 @@ export class Room implements RoomResource {
 			for (const set of ["guests", "uninvited"] as const)
 				this[set][newer[set].has(id) ? "add" : "delete"](id);
 		}
-		if (!this.isPublic) this.uninvited.clear();
+		if (!this.isPublic && this.ledElsewhere === null) this.uninvited.clear();
 	}
 }
 

@@ -18,7 +18,7 @@ import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 import { mustWait } from "../../policy/rooms.ts";
-import { CODE_TICKET_S } from "../../policy/tickets.ts";
+import { admitsAtHome, CODE_TICKET_S } from "../../policy/tickets.ts";
 import type { DocumentRights, TicketRequest } from "../../storage/documents/tickets/document-rights.ts";
 import type { TicketIssuer } from "../../storage/documents/tickets/ticket-issuers.ts";
 import type { PeerLinks } from "../../storage/iroh/relay/peer-links.ts";
@@ -52,18 +52,18 @@ const lifetime = z
 	.default(DAY_S)
 	.describe("Lifetime of the ticket in seconds, from one minute to one year.");
 
+const peerUrl = z
+	.string()
+	.nullable()
+	.describe("Opens the room in a browser as a peer, without an account. Null if no relay admits browsers.");
+
 const given = z.object({
 	ok: z.literal(true),
 	ticket: roomTicketSchema,
 	encoded: z.string().describe("The ticket encoded as a single string."),
 	deep_link: z.string().describe("Opens the room in an app."),
-	web_url: z
-		.string()
-		.describe("Opens the room on this server. Pasting it on another server joins the room from there."),
-	peer_url: z
-		.string()
-		.nullable()
-		.describe("Opens the room in a browser as a peer, without an account. Null if no relay admits browsers."),
+	web_url: z.string().describe("Pasting it on another server joins the room from there."),
+	peer_url: peerUrl,
 });
 
 const ticketText = z.object({
@@ -79,9 +79,12 @@ function addOkToErrors(app: TypedApp): void {
 	});
 }
 
+const originOf = (publicUrl: string | undefined, { host, protocol }: FastifyRequest): string =>
+	publicUrl ?? `${protocol}://${host}`;
+
 async function give(
 	{ peerLinks, publicUrl, rights }: Pick<TicketRoutesContext, "peerLinks" | "publicUrl" | "rights">,
-	{ host, protocol }: FastifyRequest,
+	request: FastifyRequest,
 	room: Room,
 	wanted: TicketRequest,
 ): Promise<z.infer<typeof given>> {
@@ -95,7 +98,7 @@ async function give(
 		throw new SensoctoError("has_waiting_room");
 	}
 	const encoded = encodeTicket(ticket);
-	const origin = publicUrl ?? `${protocol}://${host}`;
+	const origin = originOf(publicUrl, request);
 	return {
 		ok: true,
 		ticket,
@@ -158,7 +161,7 @@ export async function openTicketRoutes(app: TypedApp, context: TicketRoutesConte
 
 /** Routes for sharing rooms with other servers and joining theirs. */
 export async function ticketRoutes(app: TypedApp, context: TicketRoutesContext): Promise<void> {
-	const { me, now, others, rights, store, views } = context;
+	const { me, now, others, peerLinks, publicUrl, rights, store, views } = context;
 	addOkToErrors(app);
 	const read = async (text: string): Promise<RoomTicket> => {
 		const ticket = readTicket(text);
@@ -261,17 +264,25 @@ export async function ticketRoutes(app: TypedApp, context: TicketRoutesContext):
 							),
 						expired: z.boolean(),
 						is_own: z.boolean().describe("Whether this server issued the ticket."),
+						may_join: z.boolean().describe("Whether the ticket can admit the caller on this server."),
+						peer_url: peerUrl.optional(),
 						ticket: roomTicketSchema,
 					}),
 				},
 			},
 		},
-		async ({ body }) => {
-			const ticket = await read(body.ticket);
+		async (request) => {
+			const ticket = await read(request.body.ticket);
 			const expired = isExpired(ticket, now());
 			const is_own = rights.isOwn(ticket);
 			const valid = is_own ? rights.isValid(ticket) : !expired;
-			return { ok: true as const, valid, expired, is_own, ticket };
+			const facts = { ok: true as const, valid, expired, is_own, ticket };
+			if (!valid || !is_own) return { ...facts, may_join: valid };
+			return {
+				...facts,
+				may_join: admitsAtHome(request.identity, store.get(ticket.room_id)),
+				peer_url: (await peerLinks?.create(ticket, originOf(publicUrl, request))) ?? null,
+			};
 		},
 	);
 
@@ -281,6 +292,8 @@ export async function ticketRoutes(app: TypedApp, context: TicketRoutesContext):
 			config: { permission: "platform:see", audit: { inHandler: "join" } },
 			schema: {
 				summary: "Join a room with a ticket; a room of another server gets a local copy",
+				description:
+					"A ticket gives no access to signals. On the room's home server, it admits only callers who can see the room.",
 				tags,
 				body: ticketText,
 				response: { 200: z.object({ room: roomSchema, role: roomMemberSchema.shape.role }) },
@@ -289,6 +302,7 @@ export async function ticketRoutes(app: TypedApp, context: TicketRoutesContext):
 		async ({ body, identity }) => {
 			const ticket = await read(body.ticket);
 			const room = await others.open(ticket, () => me.account(identity));
+			if (rights.isOwn(ticket) && !admitsAtHome(identity, room)) throw new SensoctoError("ticket_not_enough");
 			const { display_name: name, id, is_guest } = await me.view(identity);
 			const role = await context.waiting.join(
 				identity,

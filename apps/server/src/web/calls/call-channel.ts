@@ -7,6 +7,7 @@ import { readCallRequest } from "../../domain/calls/read-call-request.ts";
 import type { Room, RoomEvent } from "../../domain/rooms/room.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
+import { isLimitedByTicket } from "../../policy/tickets.ts";
 import {
 	type Channel,
 	type ChannelReply,
@@ -38,7 +39,8 @@ export function callRefusal(who: Identity, room: Room | undefined): SensoctoErro
 	if (room === undefined || !may(who, "see", room)) return new SensoctoError("unauthorized");
 	if (!room.offers("calls")) return room.refusalOf("calls");
 	if (!room.details.calls_enabled) return new SensoctoError("calls_disabled");
-	return may(who, "take part", room) ? undefined : new SensoctoError("not_room_member");
+	if (!may(who, "take part", room)) return new SensoctoError("not_room_member");
+	return isLimitedByTicket(who, room) ? new SensoctoError("ticket_not_enough") : undefined;
 }
 
 /** One client's channel to the call of a room. It reports who is in the call; `join_call` makes the client a participant. */

@@ -16,6 +16,7 @@ import type { SensorsStateAgent } from "../../domain/sensors/listing/sensors-sta
 import { shownTo } from "../../domain/sensors/listing/summarise.ts";
 import { type Identity, isGuestId } from "../../policy/identity.ts";
 import { may, readsAsOwner } from "../../policy/may.ts";
+import { isLimitedByTicket } from "../../policy/tickets.ts";
 
 /** A sensor as represented to room clients. */
 export type RoomSensor = ResponseBody<typeof roomSensorSchema>;
@@ -119,7 +120,7 @@ export class RoomViews {
 	 * sensors that are hidden from the public.
 	 */
 	#seesCode(who: Identity, room: Room, personId: string): boolean {
-		if (room.joinCode === "" || !may(who, "share", room)) return false;
+		if (room.joinCode === "" || !may(who, "share", room) || isLimitedByTicket(who, room)) return false;
 		return (
 			!room.uninvited.has(personId) ||
 			may(who, "change", room) ||

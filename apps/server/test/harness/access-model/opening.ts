@@ -41,6 +41,8 @@ export const SET_UP: readonly ScriptedStep[] = [
 	["issue a ticket", { name: LOCAL }],
 	["get a ticket for the code", {}],
 	["join", { name: "ann", index: 1 }],
+	["issue a ticket", { name: "ann", index: 1 }],
+	["join by ticket", { name: "gil", index: 1 }],
 	["visit", { sensor: "host", index: 1 }],
 	// The device reconnects at every step.
 	["withdraw", { sensor: "host", index: 1 }],

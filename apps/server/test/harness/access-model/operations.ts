@@ -200,7 +200,8 @@ export function operations(world: World, { index, name, sensor }: Choice) {
 		"join by ticket": () =>
 			ticket && {
 				request: [by, "POST", "/api/rooms/join-ticket", { ticket: ticket.text }],
-				allowed: ticket.isValid && room.mayJoin(name, false),
+				// A ticket admits only those who could join without it.
+				allowed: ticket.isValid && model.seesRoom(name, room) && room.mayJoin(name, false),
 				isUnlogged: room.roles.has(name),
 				apply: () => room.join(name, false, "viewer"),
 			},

@@ -53,6 +53,8 @@ interface TicketVerification {
 	readonly valid: boolean;
 	/** Whether this server issued the ticket. */
 	readonly is_own: boolean;
+	readonly may_join: boolean;
+	readonly peer_url?: string | null;
 	readonly ticket: Ticket;
 }
 

@@ -22,9 +22,12 @@ const join = () =>
 
 {#await answer}
 	<p class="page" role="status">{text === null ? "Joining …" : "Checking the link …"}</p>
-{:then { is_own, ticket, valid }}
+{:then { is_own, may_join, peer_url, ticket, valid }}
 	<EmptyState title={ticket.room_name}>
-		{#if valid && is_own}
+		{#if valid && !may_join}
+			This link shares the room's annotations, playlists and 3D scenes with other servers and browsers, but no
+			live signals. To become a member on this server, ask a host for the room code.
+		{:else if valid && is_own}
 			This room is on this server, so you can join it here. To add it to another Sensocto server, go to Rooms
 			on that server, open “Join a room on another server” and paste the link to this page.
 		{:else if valid && ticket.rights === "write"}
@@ -38,8 +41,10 @@ const join = () =>
 		{/if}
 		<Problem message={joining.problem} />
 		{#snippet actions()}
-			{#if valid}
+			{#if may_join}
 				<button type="button" class="btn btn-primary" data-testid="join-ticket" onclick={join}>Join</button>
+			{:else if peer_url}
+				<a class="btn btn-primary" href={peer_url} target="_blank" rel="noreferrer">Open in this browser</a>
 			{/if}
 			<a class="btn" href="/rooms">Your rooms</a>
 		{/snippet}

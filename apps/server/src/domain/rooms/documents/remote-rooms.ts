@@ -104,7 +104,7 @@ export class RemoteRooms implements Worker {
 	}
 
 	async #open(ticket: RoomTicket, owner: () => Promise<string>): Promise<Room> {
-		const { clock, rights, rows, store } = this.#context;
+		const { clock, health, rights, rows, store } = this.#context;
 		const isOwn = rights.isOwn(ticket);
 		if (isOwn ? !rights.isValid(ticket) : isExpired(ticket, clock.now()))
 			throw new SensoctoError("ticket_over");
@@ -118,6 +118,8 @@ export class RemoteRooms implements Worker {
 			if (isOlder && ticket.gossip_topic !== known.gossip_topic) throw new SensoctoError("ticket_over");
 			const room = store.get(roomId);
 			if (isBetter(ticket, known, clock.now())) await this.#visit(room, ticket);
+			else if (ticket.created_at <= known.created_at && health.of(roomId).state === "refused")
+				throw new SensoctoError("ticket_over");
 			return room;
 		}
 		const room = await store.make(await owner(), { ...DEFAULT_DETAILS, name: ticket.room_name.trim() });
