@@ -18,7 +18,7 @@ export async function relayPage(): Promise<RequestListener | undefined> {
 	const app = Fastify() as unknown as TypedApp;
 	await addSecurityHeaders(app);
 	await serveWebFiles(app, webDist);
-	peerHostRoutes(app, systemClock, null);
+	peerHostRoutes(app, systemClock, async () => null);
 	app.get(PEER_PAGE_PATH, (_request, reply) => reply.sendFile("index.html"));
 	await app.ready();
 	return app.routing;

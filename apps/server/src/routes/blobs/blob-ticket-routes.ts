@@ -72,7 +72,7 @@ export function blobTicketRoutes(app: TypedApp, context: BlobTicketRoutesContext
 			const blob = files.length > 0 ? await blobs.find(hash) : undefined;
 			if (blob === undefined) throw new SensoctoError("not_found", { path: BLOBS_PATH + hash });
 			const { name, recordingId, roomId } = files[0]!;
-			const ticket = tickets.issue({
+			const ticket = await tickets.issue({
 				hash,
 				// The request names no room, so a removal or a revocation in any of them ends the ticket.
 				roomIds: files.map((file) => file.roomId),

@@ -55,7 +55,7 @@ export function roomRoutesPart({ clock, config, parts, retries }: Base, server: 
 	};
 	return parts.make({
 		openRoutes: async (app) => {
-			if (peerLinks !== undefined) peerHostRoutes(app, clock, peerLinks.relayUrl);
+			if (peerLinks !== undefined) peerHostRoutes(app, clock, () => peerLinks.relayUrl());
 			await invitationRoutes(app, { guard, store });
 			await routesOnOwner(app, IROH_CLAIM, (own) => openTicketRoutes(own, ticketContext));
 		},

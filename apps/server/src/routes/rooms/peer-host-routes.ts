@@ -4,15 +4,15 @@ import type { TypedApp } from "../../infrastructure/typed-app.ts";
 
 /**
  * The route that a peer needs from the host of its link. Iroh also probes `/ping`, which the line protocol provides.
- * @param relayUrl Null if that host is the relay.
+ * @param relayUrl Returns null if that host is the relay.
  */
-export function peerHostRoutes(app: TypedApp, clock: Clock, relayUrl: string | null): void {
+export function peerHostRoutes(app: TypedApp, clock: Clock, relayUrl: () => Promise<string | null>): void {
 	const options = {
 		config: { permission: "public", audit: { exempt: "no personal data" } },
 		schema: { hide: true },
 	} as const;
 	app.get(PEER_HOST_PATH, options, async (_request, reply): Promise<PeerHost> => {
 		reply.header("cache-control", "no-store");
-		return { relay_url: relayUrl, server_time_ms: clock.now() };
+		return { relay_url: await relayUrl(), server_time_ms: clock.now() };
 	});
 }

@@ -20,7 +20,11 @@ let signOut: () => void;
 beforeEach(async () => {
 	const home = network.node(ID);
 	const state = { kind: "up", id: ID, ticket: "", addresses: ["127.0.0.1:7000"] } as const;
-	tickets = new BlobTickets({ clock, node: { state, accept: home.accept.bind(home) }, relay: undefined });
+	tickets = new BlobTickets({
+		clock,
+		node: { state, accept: home.accept.bind(home) },
+		relay: async () => undefined,
+	});
 	isAllowed = true;
 	const supervisor = new Supervisor("Test", { strategy: "one_for_one", clock }, [
 		{ id: "tickets", create: () => tickets },
@@ -30,15 +34,14 @@ beforeEach(async () => {
 });
 
 /** Returns the hash at the end of a new ticket, which is in base32. */
-function issue(issuerId = "ann"): string {
+async function issue(issuerId = "ann"): Promise<string> {
 	const whileValid = (end: () => void) => {
 		signOut = end;
 		return () => {};
 	};
 	const file = { hash: FILE_HASH, fileName: "a.wav", roomIds: ["room"], open: async () => "/file" };
-	const letters = [
-		...tickets.issue({ ...file, issuerId, whileValid, isAllowed: async () => isAllowed })!.slice(4),
-	];
+	const ticket = await tickets.issue({ ...file, issuerId, whileValid, isAllowed: async () => isAllowed });
+	const letters = [...ticket!.slice(4)];
 	const bits = letters.reduce(
 		(sum, letter) => 32n * sum + BigInt("abcdefghijklmnopqrstuvwxyz234567".indexOf(letter)),
 		0n,
@@ -67,7 +70,7 @@ it.each([
 	["a sign-out", () => signOut(), 0],
 	["the loss of permission", () => (isAllowed = false), 0],
 ])("ends a ticket and its running download with %s", async (_, end, ageMs) => {
-	const hash = issue();
+	const hash = await issue();
 	tickets.revokeAll("another room");
 	await clock.advance(ageMs);
 	const running = await request(hash);
@@ -79,14 +82,14 @@ it.each([
 });
 
 it("refuses a file's own hash, and an upload", async () => {
-	issue();
+	await issue();
 	expect(await request(FILE_HASH)).toEqual([ENDED]);
 	expect(() => new BlobRequest(Buffer.from(`08${FILE_HASH}00`, "hex"))).toThrow("only downloads");
 });
 
 it("limits the tickets of each issuer, and the concurrent downloads", async () => {
-	const bobs = issue("bob");
-	const [oldest] = Array.from({ length: 101 }, () => issue());
+	const bobs = await issue("bob");
+	const [oldest] = await Promise.all(Array.from({ length: 101 }, () => issue()));
 	expect(await request(oldest!)).toEqual([ENDED]);
 	for (let count = 0; count < 16; count++) expect(await request(bobs)).toEqual([GRANTED]);
 	expect(await request(bobs)).toEqual(["too many concurrent downloads"]);

@@ -41,8 +41,8 @@ interface Issued {
 interface BlobTicketsOptions {
 	readonly clock: Clock;
 	readonly node: Pick<IrohConnectionManager, "accept" | "state">;
-	/** URL of a relay that admits everyone. */
-	readonly relay: string | undefined;
+	/** Returns the URL of a relay that admits everyone. */
+	readonly relay: () => Promise<string | undefined>;
 }
 
 /**
@@ -71,8 +71,9 @@ export class BlobTickets implements Worker {
 	}
 
 	/** Returns a new ticket, or null while Iroh is not running. */
-	issue(offer: BlobOffer): string | null {
-		const { clock, node, relay } = this.#options;
+	async issue(offer: BlobOffer): Promise<string | null> {
+		const { clock, node } = this.#options;
+		const relay = await this.#options.relay();
 		const { state } = node;
 		if (state.kind !== "up") return null;
 		loadIroh();

@@ -21,7 +21,7 @@ export function blobsPart(
 	{
 		cluster,
 		database,
-		iroh: { connection, isOn, servers },
+		iroh: { connection, isOn, relayList, servers },
 	}: { cluster: ClusterPart; database: DatabasePart; iroh: IrohPart },
 ) {
 	const sharedStorage = openSharedStorage(config, clock);
@@ -58,8 +58,8 @@ export function blobsPart(
 		neighbours: servers,
 		network: connection,
 	});
-	const { IROH_RELAY_TOKEN, IROH_RELAYS } = config.settings;
-	const relay = IROH_RELAY_TOKEN === undefined ? IROH_RELAYS[0] : undefined;
+	const { IROH_RELAY_TOKEN } = config.settings;
+	const relay = async () => (IROH_RELAY_TOKEN === undefined ? relayList.preferredUrl() : undefined);
 	const tickets = new BlobTickets({ clock, node: connection, relay });
 	const verify = async (): Promise<void> => {
 		// The server also starts during an outage of shared storage. Every upload and deletion repeats the check.

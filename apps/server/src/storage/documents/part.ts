@@ -35,7 +35,7 @@ export function documentsPart(
 	{
 		cluster: { bus, ownerNode, owners },
 		database,
-		iroh: { connection, mesh },
+		iroh: { connection, mesh, relayList },
 		checkCredentials,
 		mayIssue,
 		hasHomeElsewhere,
@@ -45,7 +45,7 @@ export function documentsPart(
 	const journal = new ChangeJournal(path.join(config.dataDir, "documents"), log);
 	const store = new DocumentStore({ clock, database: database.ref, journal, log });
 	const supervisor = new Ref<Supervisor>("the documents' supervisor");
-	const { IROH_RELAYS, PUBLIC_URL } = config.settings;
+	const { PUBLIC_URL } = config.settings;
 	const held = new HeldTickets();
 	const registry = new DocumentRegistry({
 		bus,
@@ -79,7 +79,7 @@ export function documentsPart(
 		retries,
 		call: (...call) => registry.call(...call),
 		node: connection,
-		relay: IROH_RELAYS[0],
+		relay: () => relayList.preferredUrl(),
 		rows: tickets,
 	});
 	const health = new DocumentHealth({ bus, clock });

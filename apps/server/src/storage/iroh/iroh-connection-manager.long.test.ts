@@ -6,7 +6,7 @@ import { PROTOCOLS, readPeerAddress } from "@sensocto/peer";
 import type { Annotation } from "@sensocto/protocol";
 import { Supervisor } from "@sensocto/supervision";
 import { CLI_PROGRAM, FakeClock, launchProcess, waitUntil } from "@sensocto/testkit";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { shareDocument } from "../documents/testing/share-document.ts";
 import { IrohConnectionManager, type IrohOptions } from "./iroh-connection-manager.ts";
 import { LoopbackNetwork, networkProblem } from "./testing/loopback-network.ts";
@@ -171,6 +171,31 @@ describe.skipIf(problem !== undefined)(`a real node${problem ? ` (skipped: ${pro
 		await waitUntil(() => answered.mock.calls.length > 0, { what: "an answer" });
 		expect(node.pid).toBe(pid);
 	});
+
+	it("is reachable through each of its relays, and dials through each", async () => {
+		const [dead, ...relays] = [3_341, 3_342, 3_343].map((port) => `http://127.0.0.1:${port}`);
+		for (const url of relays) {
+			const command = network.command(process.execPath, CLI_PROGRAM, "relay", "--port", new URL(url).port);
+			const relay = await launchProcess(...command);
+			onTestFinished(() => void relay.stop());
+			await relay.waitForOutput(/ready/);
+		}
+		const { launch } = network;
+		const home = await start({ launch, relays: [dead!, ...relays] });
+		const reaches = (from: IrohConnectionManager, to: IrohConnectionManager) => {
+			const open = () => ({ received: () => {}, closed: () => {} });
+			const connect = () =>
+				from.connect({ id: to.id! }, PROTOCOL, open).then(
+					() => true,
+					() => false,
+				);
+			return waitUntil(connect, { what: "a connection by the node's id" });
+		};
+		// Iroh itself would connect the home node to only one of the two.
+		for (const [index, relay] of relays.entries())
+			await reaches(await start({ launch, relays: [relay] }, `peer${index}`), home);
+		await reaches(home, await start({ launch, relays: [relays[1]!] }, "dialled"));
+	}, 120_000);
 
 	it("finds a node by its id through our own relay, and stays connected while the relay is down", async () => {
 		const relayToken = "for these nodes";

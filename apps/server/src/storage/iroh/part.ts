@@ -9,6 +9,7 @@ import { IrohConnectionManager } from "./iroh-connection-manager.ts";
 import { irohStats } from "./iroh-stats.ts";
 import { OwnRelay } from "./relay/own-relay.ts";
 import { PeerLinks } from "./relay/peer-links.ts";
+import { RelayList } from "./relay/relay-list.ts";
 
 /** Dependencies that become available only after the room documents do. */
 export interface IrohDependencies {
@@ -38,7 +39,8 @@ export function irohPart(
 			: IROH_RELAY_TOKEN;
 	const ownRelay = new OwnRelay({ clock, isAdmitted, token });
 	const hasRelay = hasOwnRelay || (isOn && relays.length > 0);
-	const peerLinks = hasRelay ? new PeerLinks(relays[0], token) : undefined;
+	const relayList = new RelayList(relays);
+	const peerLinks = hasRelay ? new PeerLinks(relayList, token) : undefined;
 	const connection: IrohConnectionManager = new IrohConnectionManager({
 		clock,
 		log,
@@ -75,7 +77,7 @@ export function irohPart(
 				read: () => irohStats(connection, mesh, { now: clock.now(), peers: peers.length }),
 			},
 		},
-		{ connection, isOn, mesh, peerLinks, servers },
+		{ connection, isOn, mesh, peerLinks, relayList, servers },
 	);
 }
 

@@ -26,8 +26,8 @@ export interface HttpServerOptions {
 	readonly port: number;
 	/** Folder of the built web UI. */
 	readonly webDist: string;
-	/** URL of an Iroh relay on another host, to which pages may connect. */
-	readonly relay?: string | undefined;
+	/** URLs of the Iroh relays on other hosts, to which pages may connect. */
+	readonly relays?: readonly string[];
 	/** URL template of the map tiles that pages may load. */
 	readonly tileUrl?: string | undefined;
 	/** Proxies whose forwarding headers are trusted. */
@@ -95,7 +95,7 @@ export class HttpServer implements Worker {
 			const url = isFallback && isPage(request) ? request.url.replace(/\?.*/, "") : request.url;
 			checkText(url, request.raw);
 		});
-		await addSecurityHeaders(app, this.#options.relay, this.#options.tileUrl);
+		await addSecurityHeaders(app, this.#options.relays, this.#options.tileUrl);
 		this.#context.forwarder.install(app);
 		await describeApi(app);
 		await app.register(async (routes) => registerRoutes(routes, this.#context, listRoutes));

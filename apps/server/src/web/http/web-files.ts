@@ -19,11 +19,15 @@ const CONTENT_SECURITY_POLICY = {
 	"form-action": ["'self'"],
 };
 
-/** Restricts what pages may load. @param relay URL of an Iroh relay on another host, to which they may connect. */
-export async function addSecurityHeaders(app: TypedApp, relay?: string, tileUrl?: string): Promise<void> {
+/** Restricts what pages may load. @param relays URLs of the Iroh relays on other hosts, to which they may connect. */
+export async function addSecurityHeaders(
+	app: TypedApp,
+	relays: readonly string[] = [],
+	tileUrl?: string,
+): Promise<void> {
 	const directives = structuredClone(CONTENT_SECURITY_POLICY);
 	if (tileUrl !== undefined) directives["img-src"].push(new URL(tileUrl).origin);
-	if (relay !== undefined) {
+	for (const relay of relays) {
 		const { origin } = new URL(relay);
 		directives["connect-src"].push(origin, origin.replace("http", "ws"));
 	}

@@ -279,7 +279,7 @@ export class SimulatedServer {
 				hasIssuer: () => false,
 				isRevoked: ({ signature }) => this.rows.revoked.has(signature),
 			},
-			relay: undefined,
+			relay: async () => undefined,
 		});
 		const options = { strategy: "one_for_one", clock } as const;
 		const supervisor = new Supervisor("server", { ...options, maxRestarts: 0 }, [

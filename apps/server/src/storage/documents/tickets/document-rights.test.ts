@@ -63,7 +63,7 @@ beforeEach(async () => {
 		clock,
 		log,
 		mesh,
-		relay: undefined,
+		relay: async () => undefined,
 		retries: new Retries({ warn: () => {} }),
 		node: {
 			accept: () => () => {},

@@ -41,8 +41,8 @@ export interface DocumentRightsContext extends Pick<DocumentEndpointContext, "bu
 	readonly log: Logger;
 	readonly retries: Pick<Retries, "run">;
 	readonly node: Pick<IrohConnectionManager, "accept" | "identity" | "state">;
-	/** The relay through which this node is reached when a direct connection is impossible. */
-	readonly relay: string | undefined;
+	/** Returns the relay through which this node is reached when a direct connection is impossible. */
+	readonly relay: () => Promise<string | undefined>;
 	readonly issuers: Pick<TicketIssuers, "add" | "check" | "hasIssuer" | "isRevoked">;
 	readonly rows: Pick<TicketRows, "roster" | "share" | "shared" | "storeRoster" | "unshare">;
 }
@@ -117,7 +117,8 @@ export class DocumentRights implements Worker {
 		room: { readonly id: string; readonly name: string },
 		wanted: TicketRequest,
 	): Promise<RoomTicket> {
-		const { clock, issuers, node, relay, rows } = this.#context;
+		const { clock, issuers, node, rows } = this.#context;
+		const relay = await this.#context.relay();
 		const now = clock.now();
 		const document = await this.#updates.run(async () => {
 			const shared = await rows.share(room.id, now);

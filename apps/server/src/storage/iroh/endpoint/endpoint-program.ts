@@ -1,5 +1,5 @@
 import { Socket } from "node:net";
-import type { Endpoint, EndpointAddr, Incoming } from "@number0/iroh";
+import type { Connection, Endpoint, EndpointAddr, Incoming } from "@number0/iroh";
 import { frame, type PeerAddress, PROTOCOLS } from "@sensocto/peer";
 import { BlobConnection } from "./blob-connection.ts";
 import { EndpointLink } from "./endpoint-link.ts";
@@ -25,6 +25,8 @@ import {
 const OPEN_MS = 5_000;
 /** Timeout for the relay check, in ms. Iroh does not respond while no relay is connected. */
 const RELAY_MS = 200;
+/** Interval for sending through each of several relays, in ms. Iroh leaves an idle relay after 60 s. */
+const KEEP_RELAY_MS = 15_000;
 /** Timeout for closing peer connections gracefully, in ms. */
 const SHUTDOWN_MS = 1_000;
 /** Maximum number of concurrent links, including those being opened. */
@@ -68,6 +70,7 @@ async function start(options: EndpointStart): Promise<void> {
 	relays = options.relays;
 	const endpoint = await bind(options, options.bind).catch(() => bind(options, options.bind.slice(0, 1)));
 	bound.resolve(endpoint);
+	if (relays.length > 1) for (const relay of relays) keepConnected(endpoint, relay);
 	const address = endpoint.addr();
 	const host = options.bind[0]?.replace(/\d+$/, "") ?? "";
 	const ready: EndpointReady = {
@@ -84,6 +87,20 @@ async function start(options: EndpointStart): Promise<void> {
 			void incoming.refuse().catch(() => {}); // The peer may have disconnected already.
 		else void accept(incoming).catch(() => {}); // Ignore failed handshakes from unknown peers.
 	}
+}
+
+/**
+ * Iroh stays connected only to its fastest relay and to those through which it sends, but a peer may know any other.
+ * The node therefore keeps dialling an id that no node has.
+ */
+function keepConnected(endpoint: Endpoint, relay: string): void {
+	const unusedId = iroh.SecretKey.generate().public();
+	const dial = (): void => {
+		const address = new iroh.EndpointAddr(unusedId, relay, []);
+		endpoint.connect(address, toBytes(PROTOCOLS.mesh)).catch(() => {}); // It always times out.
+	};
+	dial();
+	setInterval(dial, KEEP_RELAY_MS);
 }
 
 async function accept(incoming: Incoming): Promise<void> {
@@ -108,7 +125,7 @@ async function connect(number: number, { address, protocol }: LinkTarget): Promi
 	opening++;
 	try {
 		const endpoint = await bound.promise;
-		const connecting = endpoint.connect(targetOf(address), toBytes(protocol));
+		const connecting = firstOf(targetsOf(address).map((each) => endpoint.connect(each, toBytes(protocol))));
 		const connection = await withTimeout(connecting, (late) => late.close(1n, toBytes("too late")));
 		use(new EndpointLink(number, connection, await connection.openBi(), send));
 	} catch (error) {
@@ -118,10 +135,20 @@ async function connect(number: number, { address, protocol }: LinkTarget): Promi
 	}
 }
 
-function targetOf({ direct = [], id, ticket }: PeerAddress): EndpointAddr {
+/** Returns an address for each relay, because the peer may be connected to only one of them. */
+function targetsOf({ direct = [], id, ticket }: PeerAddress): EndpointAddr[] {
 	const { EndpointAddr, EndpointId, EndpointTicket } = iroh;
-	if (ticket !== undefined) return EndpointTicket.fromString(ticket).endpointAddr();
-	return new EndpointAddr(EndpointId.fromString(id), relays[0], [...direct]);
+	if (ticket !== undefined) return [EndpointTicket.fromString(ticket).endpointAddr()];
+	const through = (relay?: string) => new EndpointAddr(EndpointId.fromString(id), relay, [...direct]);
+	return relays.length === 0 ? [through()] : relays.map((relay) => through(relay));
+}
+
+/** Returns the connection that opens first, and closes the others. @throws Error of the first attempt if all fail */
+async function firstOf(attempts: readonly Promise<Connection>[]): Promise<Connection> {
+	const first = await Promise.any(attempts).catch(() => attempts[0]!);
+	for (const attempt of attempts)
+		attempt.then((other) => other !== first && other.close(0n, toBytes("duplicate"))).catch(() => {});
+	return first;
 }
 
 function use(link: BlobConnection | EndpointLink): void {
