@@ -1,6 +1,7 @@
 export * from "./alarm-status.ts";
 export * from "./alert.ts";
 export * from "./annotation.ts";
+export * from "./annotation-author.ts";
 export { type AttributeName, readAttributeName } from "./attribute-name.ts";
 export * from "./attribute-update.ts";
 export * from "./backoff.ts";

@@ -1,6 +1,7 @@
 export { proofOfRemoval, proofOfWriting, type Signer } from "./annotation-proof.ts";
 export type { SavedDoc } from "./epochs/epoch-doc.ts";
 export type { DocChange } from "./epochs/take-changes.ts";
+export { withHomeMembership } from "./home-members.ts";
 export { loadAutomerge } from "./load-automerge.ts";
 export { namesSensor, RoomDoc } from "./room-doc.ts";
 export type {

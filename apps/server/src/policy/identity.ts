@@ -1,4 +1,4 @@
-import type { RoomAudience } from "@sensocto/protocol";
+import { GUEST_ID_PREFIX, type RoomAudience } from "@sensocto/protocol";
 
 /** The caller of a connection or request. */
 export type Identity = Credential & {
@@ -78,8 +78,6 @@ export interface Person {
 	/** Set in open mode, where the caller counts as a host of every room that has hosts. */
 	readonly hostsAllRooms?: true | undefined;
 }
-
-export const GUEST_ID_PREFIX = "guest_";
 
 /** Whether a person's id belongs to a guest. */
 export const isGuestId = (id: string): boolean => id.startsWith(GUEST_ID_PREFIX);

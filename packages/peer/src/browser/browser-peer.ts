@@ -1,5 +1,6 @@
 import { bytesToHex, randomBytes } from "@noble/hashes/utils.js";
 import loadIroh, { Endpoint } from "@sensocto/iroh-wasm";
+import { PEER_ID_PREFIX } from "@sensocto/protocol";
 import { loadAutomerge } from "@sensocto/room-doc";
 import { type Clock, Supervisor, systemClock } from "@sensocto/supervision";
 import { TopicMesh } from "../mesh/topic-mesh.ts";
@@ -65,7 +66,7 @@ export class BrowserPeer {
 		this.#options = options;
 		this.#copy = copy;
 		this.#endpoint = endpoint;
-		this.#ownId = `peer:${endpoint.id.slice(0, 16)}`;
+		this.#ownId = PEER_ID_PREFIX + endpoint.id.slice(0, 16);
 		this.#network = new WasmNetwork(endpoint, clock);
 		this.#mesh = new TopicMesh({
 			clock,

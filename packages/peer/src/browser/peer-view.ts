@@ -1,5 +1,5 @@
 import type { Annotation, PresentPerson, SharedMedia, SharedObject3D } from "@sensocto/protocol";
-import type { RoomDoc } from "@sensocto/room-doc";
+import { type RoomDoc, withHomeMembership } from "@sensocto/room-doc";
 import type { Clock } from "@sensocto/supervision";
 import { isFileAddress, isRecordingFile } from "../playlists/file-kinds.ts";
 import type { SyncState } from "../room/home-status.ts";
@@ -57,7 +57,7 @@ export function contentOf(doc: RoomDoc, clock: Pick<Clock, "now">, ownId: string
 	const holder = doc.state.object_3d.player.updated_by === ownId ? { id: ownId, name: "" } : null;
 	return {
 		annotations: Object.entries(doc.state.annotations).flatMap(([key, note]) =>
-			isDisplayable(key, note) ? note : [],
+			isDisplayable(key, note) ? withHomeMembership(note, doc.state.room) : [],
 		),
 		media: { items: media.items, player: media.state, control: FREE },
 		object3d: { items: scenes.items, player: scenes.state, control: { ...FREE, holder } },

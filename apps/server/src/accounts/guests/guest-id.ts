@@ -1,6 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { SERIES_COLORS, seriesColor } from "@sensocto/protocol";
-import { GUEST_ID_PREFIX } from "../../policy/identity.ts";
+import { GUEST_ID_PREFIX, SERIES_COLORS, seriesColor } from "@sensocto/protocol";
 
 /**
  * Returns a random id for a new guest, whose colour is one of the least used among the people that the guest joins.

@@ -3,7 +3,16 @@ import { userInfo } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { passOf, type RoomTicket, readTicket } from "@sensocto/peer";
-import { differences, type Json, type JsonMap, loadAutomerge, type Path, RoomDoc } from "@sensocto/room-doc";
+import { authorLabel, PEER_ID_PREFIX } from "@sensocto/protocol";
+import {
+	differences,
+	type Json,
+	type JsonMap,
+	loadAutomerge,
+	type Path,
+	RoomDoc,
+	withHomeMembership,
+} from "@sensocto/room-doc";
 import { roomSettings } from "../../domain/rooms/room-settings.ts";
 import { ALL_FILES, listedFiles, readFileAddress, saveFile } from "./peer-files.ts";
 import { openPeerFolders } from "./peer-folder.ts";
@@ -184,7 +193,7 @@ async function addNote(node: PeerNode, text: string): Promise<boolean> {
 		at: now,
 		data: { text },
 		sensor_id: null,
-		author: { id: `peer:${username}`, name: username },
+		author: { id: PEER_ID_PREFIX + username, name: username },
 		created_at: new Date(now).toISOString(),
 	});
 	const isSaved = await waitFor(() => node.isSaved);
@@ -231,6 +240,9 @@ async function waitFor(condition: () => boolean): Promise<boolean> {
 function lineOf(doc: RoomDoc, place: Path, value: Json | undefined): string {
 	const [part, id = ""] = place;
 	const note = part === "annotations" ? doc.state.annotations[id] : undefined;
-	if (note !== undefined) return `${note.author.name}: ${note.data.text ?? note.type}`;
-	return `${place.join(" ")}: ${value === undefined ? "removed" : JSON.stringify(value)}`;
+	if (note === undefined)
+		return `${place.join(" ")}: ${value === undefined ? "removed" : JSON.stringify(value)}`;
+	const { author, data, type } = withHomeMembership(note, doc.state.room);
+	// The indentation keeps a further line from passing for another author's annotation.
+	return `${authorLabel(author)}: ${(data.text ?? type).replace(/\r\n?|\n/g, "\n  ")}`;
 }

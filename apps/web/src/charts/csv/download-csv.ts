@@ -1,4 +1,10 @@
-import { type AttributeSummary, type AttributeType, LIMITS, type SensorSummary } from "@sensocto/protocol";
+import {
+	type AttributeSummary,
+	type AttributeType,
+	authorLabel,
+	LIMITS,
+	type SensorSummary,
+} from "@sensocto/protocol";
 import { readAnnotations } from "../../api/annotation-api.ts";
 import { ApiError } from "../../api/api-error.ts";
 import { readFullHistory } from "../../api/history-api.ts";
@@ -46,7 +52,7 @@ export async function downloadCsv(
 				atMs: at,
 				untilMs: data.until ?? null,
 				text: data.text ?? "marked",
-				author: author.name,
+				author: authorLabel(author),
 			})),
 			complete,
 		});

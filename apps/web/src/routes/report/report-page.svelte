@@ -21,6 +21,7 @@ import { person as reader } from "../../stores/account/me.svelte.ts";
 import { directory } from "../../stores/directory.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
+import { authorText } from "../../text/author-text.ts";
 import { dateTimeText, timeText } from "../../text/date-text.ts";
 import { duration } from "../../text/duration.ts";
 import { word } from "../../text/word.ts";
@@ -230,7 +231,7 @@ function remove(): void {
 					<ul>
 						{#each report.notes as note (note.id)}
 							<li>
-								<span class="remark">{timeText(note.at)} · {note.author.name}</span>
+								<span class="remark">{timeText(note.at)} · {authorText(note.author)}</span>
 								{note.data.text ?? (note.data.until ? "Time range" : "Annotation")}
 								{#if note.audience}
 									<span class="tag">{note.audience === "hosts" ? "Hosts only" : "Only me"}</span>

@@ -199,7 +199,14 @@ export const annotationSchema = z.object({
 			.describe("Whether it moves with a shift of its sensor's samples."),
 	}),
 	sensor_id: z.string().nullable().describe("The annotated sensor; null for all sensors in the room."),
-	author: z.object({ id: z.string(), name: z.string() }),
+	author: z.object({
+		id: z.string(),
+		name: z.string(),
+		is_external: z
+			.literal(true)
+			.optional()
+			.describe("Set in lists if the author is not a member of the room."),
+	}),
 	audience: annotationAudienceSchema.exclude(["room"]).optional().describe("Set for a private annotation."),
 	created_at: z.iso.datetime(),
 });

@@ -2,6 +2,7 @@
 import X from "@lucide/svelte/icons/x";
 import type { Annotation } from "@sensocto/protocol";
 import { momentText } from "../../../charts/trend/time-text.ts";
+import { authorText } from "../../../text/author-text.ts";
 
 interface Props {
 	annotations: readonly Annotation[];
@@ -41,12 +42,12 @@ const newest = $derived(annotations.toSorted((a, b) => b.at - a.at));
 		{@const href = hrefOf?.(annotation)}
 		<li class="hstack" data-testid="marked">
 			{#if href}
-				<a class="moment" {href}>{@render words(data, at, author.name)}</a>
+				<a class="moment" {href}>{@render words(data, at, authorText(author))}</a>
 			{:else if select === undefined}
-				<p class="moment">{@render words(data, at, author.name)}</p>
+				<p class="moment">{@render words(data, at, authorText(author))}</p>
 			{:else}
 				<button type="button" class="moment" onclick={() => select(annotation)}>
-					{@render words(data, at, author.name)}
+					{@render words(data, at, authorText(author))}
 				</button>
 			{/if}
 			{#if audience}

@@ -1,5 +1,5 @@
 import type { Channel } from "@sensocto/client";
-import { type Annotation, belongsInDocument, LOBBY_ROOM_ID } from "@sensocto/protocol";
+import { type Annotation, belongsInDocument, LOBBY_ROOM_ID, withMembership } from "@sensocto/protocol";
 import { SvelteMap } from "svelte/reactivity";
 import { person as self } from "../../../stores/account/me.svelte.ts";
 import { offlineWork } from "../../../stores/offline-work.svelte.ts";
@@ -9,6 +9,7 @@ import type { StorageState } from "../document/document-store.ts";
 import type { RoomDocument } from "../document/room-document.ts";
 import { roomApi } from "../room-api.ts";
 import { throttleLatest } from "../throttle-latest.ts";
+import { RoomMemberIds } from "./room-member-ids.svelte.ts";
 
 /** The fields of an {@link Annotation} that the user provides. */
 type NewAnnotation = Pick<Annotation, "type" | "at" | "data" | "sensor_id" | "audience">;
@@ -39,6 +40,8 @@ const RELOAD_MS = 500;
 export class RoomAnnotations {
 	readonly #roomId: string;
 	readonly #mayWrite: () => boolean;
+	/** Undefined in the lobby, which has no members. */
+	readonly #members: RoomMemberIds | undefined;
 	/** Annotations as listed by the server. */
 	readonly #listed = new SvelteMap<string, Annotation>();
 	#isListed = $state(false);
@@ -58,6 +61,7 @@ export class RoomAnnotations {
 	constructor(roomId: string, channel: Channel, mayWrite: () => boolean) {
 		this.#roomId = roomId;
 		this.#mayWrite = mayWrite;
+		this.#members = roomId === LOBBY_ROOM_ID ? undefined : new RoomMemberIds(roomId, channel);
 		// Reload on every join: annotations may have been added or deleted while disconnected.
 		channel.on("room_state", () => void this.read());
 		// Annotations about a sensor become visible and invisible with that sensor.
@@ -65,6 +69,7 @@ export class RoomAnnotations {
 		channel.on("annotation_added", (payload) => {
 			const annotation = payload as Annotation;
 			this.#apply(() => this.#listed.set(annotation.id, annotation));
+			void this.#members?.load();
 		});
 		channel.on("annotation_removed", (payload) =>
 			this.#apply(() => this.#listed.delete((payload as { id: string }).id)),
@@ -72,6 +77,11 @@ export class RoomAnnotations {
 	}
 
 	values(): Iterable<Annotation> {
+		const isMember = (id: string): boolean => this.#members?.mayInclude(id) ?? true;
+		return Array.from(this.#all(), (note) => withMembership(note, isMember));
+	}
+
+	#all(): Iterable<Annotation> {
 		// Without write access, prefer the server's list. The document may contain local changes that were never synced.
 		const shared = this.#mayWrite() || !this.#isListed ? this.#shared : undefined;
 		if (shared === undefined) return this.#listed.values();
@@ -127,6 +137,7 @@ export class RoomAnnotations {
 			this.#listed.clear();
 			for (const annotation of read) this.#listed.set(annotation.id, annotation);
 			for (const update of updates) update();
+			if (read.length > 0) void this.#members?.load();
 		}
 		// The lobby's document stays on the server.
 		if (this.#roomId !== LOBBY_ROOM_ID) await this.#openDocument();

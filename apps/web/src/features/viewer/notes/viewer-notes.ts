@@ -1,4 +1,5 @@
 import type { SensorNoteList } from "@sensocto/protocol/schemas";
+import { authorText } from "../../../text/author-text.ts";
 
 /** An annotation or a session's phase. Times are server times in ms. */
 export interface ViewerNote {
@@ -27,7 +28,7 @@ export function viewerNotes(lists: Iterable<readonly [string, SensorNoteList]>):
 		}
 	for (const [sensorId, { annotations }] of entries)
 		for (const { at, author, data, id, may_edit, sensor_id } of annotations) {
-			const text = data.text || author.name;
+			const text = data.text || authorText(author);
 			// A session also marks the start of each phase in its room.
 			if (sensor_id === null && notes.has(phaseId(at, text))) continue;
 			add({ id, sensorId, text, atMs: at, untilMs: data.until ?? null, mayEdit: may_edit });
