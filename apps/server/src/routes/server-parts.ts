@@ -25,6 +25,7 @@ import type { searchPart } from "../domain/search/part.ts";
 import type { sensorIndexPart } from "../domain/sensor-index/part.ts";
 import type { sensorLinksPart } from "../domain/sensors/links/part.ts";
 import type { sensorsPart } from "../domain/sensors/part.ts";
+import type { statisticsPart } from "../domain/statistics/part.ts";
 import type { thresholdsPart } from "../domain/thresholds/part.ts";
 import type { clusterPart } from "../infrastructure/cluster/part.ts";
 import type { databasePart } from "../infrastructure/database/part.ts";
@@ -103,6 +104,7 @@ export interface ServerParts {
 	readonly share: ReturnType<typeof sharePart>;
 	readonly simulator: ReturnType<typeof simulatorPart>;
 	readonly sockets: ReturnType<typeof socketsPart>;
+	readonly statistics: ReturnType<typeof statisticsPart>;
 	readonly telemetry: ReturnType<typeof telemetryPart>;
 	readonly thresholds: ReturnType<typeof thresholdsPart>;
 	readonly tree: () => TreeNode;

@@ -1,11 +1,9 @@
 import { SPECTRUM_LIMITS } from "@sensocto/protocol";
-import { type RangeSummary, rangeSpectrumSchema, rangeSummarySchema } from "@sensocto/protocol/schemas";
+import { rangeSpectrumSchema, rangeSummarySchema } from "@sensocto/protocol/schemas";
 import { z } from "zod";
-import type { Minutes } from "../../domain/reading/signal.ts";
-import { spectrumOfRange } from "../../domain/statistics/range-spectrum.ts";
-import { type Selection, summariseRange } from "../../domain/statistics/range-summary.ts";
+import type { Signal } from "../../domain/reading/signal.ts";
+import type { StatisticsPart } from "../../domain/statistics/part.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
-import { clipRanges } from "../../policy/grants.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { preciseInstant } from "../history/instant.ts";
 import { checkRange, sharedOnly } from "../history/requested-range.ts";
@@ -29,6 +27,10 @@ const segment = z.coerce
 	.optional()
 	.describe("Samples per segment, a power of two. Default: at most half of the samples, and at most 8192.");
 
+interface MeasureRoutesContext extends HistoryAccessContext {
+	readonly statistics: StatisticsPart;
+}
+
 interface MeasureRequest {
 	readonly identity: Identity;
 	readonly params: z.infer<typeof historyParams>;
@@ -36,7 +38,12 @@ interface MeasureRequest {
 }
 
 /** Registers the routes that measure a time range of a signal. */
-export function measureRoutes(app: TypedApp, context: HistoryAccessContext): void {
+export function measureRoutes(app: TypedApp, context: MeasureRoutesContext): void {
+	const { readSpectrum, readSummary } = context.statistics;
+	const open = ({ identity, params, query }: MeasureRequest): Promise<Signal> => {
+		checkRange(query.from, query.to);
+		return requestedSignal(context, identity, params);
+	};
 	const config = { permission: "sensor:see past", audit: { inHandler: "read history" } } as const;
 	const common = {
 		description: "Uses only the samples that the caller may read. See [the manual](/help/statistics).",
@@ -55,7 +62,7 @@ export function measureRoutes(app: TypedApp, context: HistoryAccessContext): voi
 				response: { 200: rangeSummarySchema },
 			},
 		},
-		(request) => measure(context, request, async (summary) => summary),
+		async (request) => readSummary(await open(request), request.query),
 	);
 
 	app.get(
@@ -69,25 +76,6 @@ export function measureRoutes(app: TypedApp, context: HistoryAccessContext): voi
 				response: { 200: rangeSpectrumSchema },
 			},
 		},
-		(request) =>
-			measure(context, request, (summary, minutes, selection) =>
-				spectrumOfRange(minutes, selection, summary, request.query.segment),
-			),
-	);
-}
-
-/** Summarises the readable part of the requested range, and derives a result from it. */
-async function measure<Result>(
-	context: HistoryAccessContext,
-	{ identity, params, query }: MeasureRequest,
-	derive: (summary: RangeSummary, minutes: Minutes, selection: Selection) => Promise<Result>,
-): Promise<Result> {
-	const { from, to } = query;
-	checkRange(from, to);
-	const signal = await requestedSignal(context, identity, params);
-	const parts = clipRanges(signal.readable, { from: Math.floor(from), to: Math.floor(to) });
-	const selection = { from, to, parts };
-	return signal.minutes(query.field, async (minutes) =>
-		derive(await summariseRange(minutes, selection), minutes, selection),
+		async (request) => readSpectrum(await open(request), request.query, request.query.segment),
 	);
 }

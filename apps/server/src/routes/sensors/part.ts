@@ -59,7 +59,7 @@ export function sensorRoutesPart({ clock, config, parts }: Base, server: ServerP
 				older: new OlderSensors({ audience, ownership, registry, stored }),
 				sensorStore: { find: (ids) => sensorRemovals.stored(ids) },
 			});
-			const statisticsContext = { me, opener, load: load.load };
+			const statisticsContext = { me, opener, load: load.load, statistics: server.statistics };
 			await statisticsRoutes(app, statisticsContext);
 			measureRoutes(app, statisticsContext);
 			noteRoutes(app, { annotations, me, ownership, store, sessions: server.sessions.sessions });

@@ -2,7 +2,7 @@ import { DAY_MS, phrase, SensoctoError } from "@sensocto/protocol";
 import { signalStatisticsSchema } from "@sensocto/protocol/schemas";
 import { z } from "zod";
 import type { Me } from "../../accounts/me.ts";
-import { readStatistics } from "../../domain/statistics/read-statistics.ts";
+import type { StatisticsPart } from "../../domain/statistics/part.ts";
 import { statisticsCsv } from "../../domain/statistics/statistics-csv.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { sharedOnly } from "../history/requested-range.ts";
@@ -11,6 +11,7 @@ import { historyParams } from "./sensor-routes.ts";
 
 interface StatisticsRoutesContext extends HistoryAccessContext {
 	readonly me: Pick<Me, "timeZone">;
+	readonly statistics: StatisticsPart;
 }
 
 const MAX_DAYS = 400;
@@ -54,6 +55,7 @@ const content = {
 
 /** Registers the route for a signal's statistics. */
 export async function statisticsRoutes(app: TypedApp, context: StatisticsRoutesContext): Promise<void> {
+	const { readStatistics } = context.statistics;
 	app.get(
 		"/api/sensors/:id/attributes/:attribute/statistics",
 		{
