@@ -35,6 +35,7 @@ test("a link opens the room through the server's own relay, with the ticket's ri
 	reader = await lab.visit(`${lab.home.rig.url}/rooms/${lab.home.id}/settings`);
 	await reader.getByRole("button", { name: "Create viewer link" }).click();
 	await reader.goto(await reader.getByTestId("peer-link").inputValue());
+	await expect(writer.getByTestId("mark-text")).toBeDisabled();
 	await writer.getByLabel("Your name").fill("Ada");
 	await annotate(writer, MARKUP);
 	await expect(noteOn(reader, MARKUP)).toContainText("Ada");
@@ -98,7 +99,7 @@ test("changes survive a reload, a second tab and a frozen tab while the server i
 	await expect(writer.getByTestId("saved")).toContainText("Saved on this device");
 	await writer.reload();
 	await expect(noteOn(writer, "alone")).toBeVisible();
-	await expect(writer.getByRole("alert")).toContainText(`The relay at ${lab.home.rig.url} is unreachable`);
+	await expect(writer.getByRole("alert")).toContainText(`The server at ${lab.home.rig.url} is unreachable`);
 	const second = await writer.context().newPage();
 	await second.goto(link);
 	await annotate(second, "second tab");
@@ -142,4 +143,6 @@ test("a damaged, an expired and a revoked link each name the cause, and leaving 
 	await page.getByRole("button", { name: "Leave and delete" }).click();
 	await expect(page).toHaveURL(`${lab.home.rig.url}/peer`);
 	expect(await storedSnapshot(page)).toBeUndefined();
+	await page.reload();
+	await expect(page.getByRole("status")).toContainText("No room is open");
 });

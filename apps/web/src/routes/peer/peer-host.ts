@@ -24,3 +24,11 @@ export async function findRelay(): Promise<string | undefined> {
 		return deviceStorage.get(KEY) ?? location.origin;
 	}
 }
+
+/** Returns whether the page's host responds. */
+export function isHostUp(): Promise<boolean> {
+	return readHost().then(
+		() => true,
+		() => false,
+	);
+}

@@ -8,6 +8,7 @@ import Problem from "../../ui/problem.svelte";
 import ConnectionCard from "./connection-card.svelte";
 import PeerRoom from "./peer-room.svelte";
 import { PeerSession } from "./peer-session.svelte.ts";
+import WelcomeCard from "./welcome-card.svelte";
 
 const leaving = new Attempt();
 let live = $state.raw(new PeerSession(location.hash));
@@ -52,7 +53,9 @@ function takeOverIfVisible(): void {
 			</DialogButton>
 		{/if}
 	</header>
-	{#if live.phase === "damaged"}
+	{#if live.phase === "unlinked"}
+		<p role="status">No room is open. To join one, open the link that you were sent.</p>
+	{:else if live.phase === "damaged"}
 		<Problem message="This link is damaged or incomplete. Copy the whole link, or ask for a new one." />
 	{:else if live.phase === "unrelayed"}
 		<Problem message="This server has no relay, so browsers cannot join with this link." />
@@ -64,6 +67,7 @@ function takeOverIfVisible(): void {
 		<p role="status">This room is open in another tab.</p>
 		<button type="button" class="btn btn-primary" onclick={reopen}>Continue in this tab</button>
 	{:else if live.content && live.status}
+		<WelcomeCard {live} />
 		<ConnectionCard {live} status={live.status} />
 		{#if live.status.hasJoined}
 			<PeerRoom {live} content={live.content} status={live.status} />

@@ -41,12 +41,18 @@ function annotate(event: SubmitEvent): Promise<void> {
 					<input
 						class="input min-w-0 flex-1"
 						aria-label="Annotation"
-						placeholder="Annotation"
+						placeholder={live.name === "" ? "Enter your name first" : "Annotation"}
+						disabled={live.name === ""}
 						maxlength="2000"
 						bind:value={text}
 						data-testid="mark-text"
 					>
-					<button type="submit" class="btn btn-primary" disabled={text.trim() === ""} data-testid="mark-save">
+					<button
+						type="submit"
+						class="btn btn-primary"
+						disabled={text.trim() === "" || live.name === ""}
+						data-testid="mark-save"
+					>
 						Add
 					</button>
 				</form>
@@ -66,16 +72,6 @@ function annotate(event: SubmitEvent): Promise<void> {
 					<PersonRow {name} color={seriesStyle(id).token} isSelf={id === status.ownId} />
 				{/each}
 			</ul>
-			<label class="field">
-				Your name
-				<input
-					class="input w-full"
-					maxlength="60"
-					autocomplete="nickname"
-					value={live.name}
-					onchange={(event) => live.rename(event.currentTarget.value)}
-				>
-			</label>
 		</section>
 		{#if content.files.length > 0}
 			<section class="card-surface grid gap-2 px-4 py-3.5" aria-label="Files">

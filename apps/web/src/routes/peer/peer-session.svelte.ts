@@ -7,14 +7,20 @@ import { cachePage } from "../../features/rooms/document/cache-page.ts";
 import { RoomClock } from "../../features/rooms/room-clock.ts";
 import type { PeerAccess, PlaylistRoom } from "../../features/rooms/surfaces/surface.ts";
 import { settled } from "../../ui/indexed-db.ts";
-import { findRelay, readHost } from "./peer-host.ts";
+import { findRelay, isHostUp, readHost } from "./peer-host.ts";
 import type { LinkFacts, PeerEvent, PeerMethods } from "./peer-worker.ts";
 import workerUrl from "./peer-worker.ts?worker&url";
 
 const NAME_KEY = "sensocto:peer-name";
 
+/** Time between two requests that check whether the page's host is up, in ms. */
+const PROBE_MS = 3_000;
+
+/** Number of responses in a row after which the host's relay should have accepted the browser. */
+const RESPONSES_FOR_RELAY = 4;
+
 /** `elsewhere`: another tab has taken over. `unrelayed`: the page's host has no relay. */
-type Phase = "running" | "damaged" | "unrelayed" | "failed" | "elsewhere" | "left";
+type Phase = "running" | "unlinked" | "damaged" | "unrelayed" | "failed" | "elsewhere" | "left";
 
 /** The page's side of the peer. A relay keeps one connection per key, so only a room's newest tab runs one. */
 export class PeerSession implements PlaylistRoom {
@@ -27,6 +33,9 @@ export class PeerSession implements PlaylistRoom {
 	readonly clock = new RoomClock(async () => (await readHost())!.server_time_ms, Date.now);
 	readonly #worker = new Worker(workerUrl, { type: "module" });
 	readonly #calls = new Map<number, { resolve: (value: never) => void; reject: (error: Error) => void }>();
+	/** What keeps this browser from the relay. Undefined while it is connected, or the cause is not known yet. */
+	#obstacle = $state<"host" | "relay">();
+	#isProbing = false;
 	#lastCall = 0;
 	#tabs: BroadcastChannel | undefined;
 
@@ -46,10 +55,12 @@ export class PeerSession implements PlaylistRoom {
 
 	/** The reason why this browser cannot reach the room, with the next step. */
 	get problem(): string | undefined {
-		const { home, relay } = this.status ?? {};
+		const home = this.status?.home;
 		if (home === "expired") return "This link has expired. Ask for a new one.";
 		if (home === "revoked") return "This link has been revoked. Ask for a new one.";
-		if (relay === "unreachable")
+		if (this.#obstacle === "host")
+			return `The server at ${this.relayUrl} is unreachable. It may be switched off, or this device may be offline. Retrying.`;
+		if (this.#obstacle === "relay")
 			return `The relay at ${this.relayUrl} is unreachable, or does not accept this link. Retrying. If this continues, ask for a new link.`;
 		if (home === "refused")
 			return "This link has been revoked, unless the room's server is still starting. Ask for a new link.";
@@ -98,11 +109,14 @@ export class PeerSession implements PlaylistRoom {
 
 	/** Releases the worker and stops listening to other tabs. */
 	close(): void {
+		this.status = undefined;
 		this.#worker.terminate();
 		this.#tabs?.close();
 	}
 
 	async #start(fragment: string): Promise<void> {
+		// Leave removes the link from the URL.
+		if (fragment === "") return this.#stop("unlinked");
 		const [link, relayUrl] = await Promise.all([this.call("readLink", fragment), findRelay()]);
 		this.link = link;
 		if (link === undefined) return this.#stop("damaged");
@@ -116,6 +130,29 @@ export class PeerSession implements PlaylistRoom {
 		await this.call("setClockOffset", Math.round(this.clock.now() - Date.now()));
 		// Without the cache, only a reload needs the page's host.
 		await cachePage({ path: location.pathname, assets: [workerUrl, automerge, iroh] }).catch(() => {});
+	}
+
+	#followStatus(status: PeerStatus): void {
+		this.status = status;
+		if (status.relay !== "unreachable") this.#obstacle = undefined;
+		else if (this.relayUrl !== location.origin) this.#obstacle = "relay";
+		else if (!this.#isProbing) void this.#probeHost();
+	}
+
+	/** The page's host is the relay, so the relay is to blame only if the host responds. */
+	async #probeHost(): Promise<void> {
+		const isWaiting = (): boolean => this.phase === "running" && this.status?.relay === "unreachable";
+		this.#isProbing = true;
+		let responses = 0;
+		while (isWaiting()) {
+			const isUp = await isHostUp();
+			if (!isWaiting()) break;
+			responses = isUp ? responses + 1 : 0;
+			if (!isUp) this.#obstacle = "host";
+			if (responses >= RESPONSES_FOR_RELAY) this.#obstacle = "relay";
+			await new Promise((resolve) => setTimeout(resolve, PROBE_MS));
+		}
+		this.#isProbing = false;
 	}
 
 	#failDownload(cause: Error): never {
@@ -137,7 +174,7 @@ export class PeerSession implements PlaylistRoom {
 
 	#receive(event: PeerEvent): void {
 		if (event.kind === "content") this.content = event.content;
-		else if (event.kind === "status") this.status = event.status;
+		else if (event.kind === "status") this.#followStatus(event.status);
 		else {
 			const call = this.#calls.get(event.id)!;
 			this.#calls.delete(event.id);
