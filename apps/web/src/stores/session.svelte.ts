@@ -60,6 +60,11 @@ class Session {
 		return this.#serverClock.now();
 	}
 
+	/** See {@link ServerClock.calendarNow}. */
+	calendarNow(): number {
+		return this.#serverClock.calendarNow();
+	}
+
 	/** Whether {@link serverNow} is based on a timestamp from the server. */
 	get hasServerTime(): boolean {
 		return this.#serverClock.isKnown;

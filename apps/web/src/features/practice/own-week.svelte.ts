@@ -26,7 +26,7 @@ export function practiceOnDevice(): RecentSessions {
 export class OwnWeek {
 	readonly #personId = $derived(person.me?.id ?? "");
 	#recent = $derived(ownCache.get<RecentSessions>(this.#personId, "week"));
-	#nowMs = $state(session.serverNow());
+	#nowMs = $state(session.calendarNow());
 
 	constructor() {
 		$effect(() => {
@@ -51,7 +51,7 @@ export class OwnWeek {
 	}
 
 	async #load(personId: string, signal: AbortSignal): Promise<void> {
-		this.#nowMs = session.serverNow();
+		this.#nowMs = session.calendarNow();
 		const { recent_sessions } = await practiceApi.recentSessions();
 		if (signal.aborted) return;
 		this.#recent = recent_sessions;

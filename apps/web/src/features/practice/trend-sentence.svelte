@@ -10,7 +10,7 @@ const { trends, measure }: { trends: Trends; measure: ProgressMeasure } = $props
 
 const trend = $derived(trends.measures[measure.key]);
 const [verdict, values] = $derived(trendText(trend, measure));
-const isCurrent = $derived(!isOld(trends.to, session.serverNow()));
+const isCurrent = $derived(!isOld(trends.to, session.calendarNow()));
 </script>
 
 <span class="block text-sm text-soft" data-testid="trend-{measure.key}">

@@ -66,7 +66,7 @@ const followed = $derived(usage.isHost ? peopleConcerns.people : []);
 const paused = $derived(followed.filter(isPausedNow).map(({ name }) => name));
 const lines = $derived.by(() => {
 	slow;
-	const nowMs = session.serverNow();
+	const nowMs = session.calendarNow();
 	const found = concerns(sensors, nowMs, session.delayMs);
 	return attentionItems(thresholds.all ?? [], found, (id) => directory.get(id), people).filter(
 		({ key }) => !dismissed.has(key) && !snoozed.has(key, nowMs),
@@ -97,7 +97,7 @@ function dismiss(items: readonly AttentionItem[]): void {
 	const keysOf = (isPerson: boolean) =>
 		items.filter((item) => isAboutPerson(item) === isPerson).map(({ key }) => key);
 	dismissed.add(keysOf(false));
-	snoozed.add(keysOf(true), session.serverNow());
+	snoozed.add(keysOf(true), session.calendarNow());
 }
 </script>
 

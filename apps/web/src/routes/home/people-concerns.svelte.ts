@@ -26,7 +26,7 @@ class PeopleConcerns {
 	}
 
 	get items(): AttentionItem[] {
-		return personItems(this.people, this.#findings?.summaries ?? [], session.serverNow());
+		return personItems(this.people, this.#findings?.summaries ?? [], session.calendarNow());
 	}
 
 	/** Whether results are still to come, so that people may be missing. */
@@ -57,7 +57,9 @@ class PeopleConcerns {
 			const earlier = this.#findings?.hostId === hostId ? this.#findings.summaries : [];
 			this.#findings = { hostId, people, summaries: earlier };
 			const ids = people
-				.filter(({ last_session }) => last_session !== null && !isOld(last_session.from, session.serverNow()))
+				.filter(
+					({ last_session }) => last_session !== null && !isOld(last_session.from, session.calendarNow()),
+				)
 				.map(({ id }) => id);
 			const found = new Map<string, ProgressSummary>();
 			const read = async (some: readonly string[], trends: "wait" | "if_ready"): Promise<string[]> => {

@@ -38,7 +38,7 @@ const matching = $derived(
 		.filter(({ name }) => name.toLowerCase().includes(search.trim().toLowerCase())),
 );
 const order = $derived(ORDERS.find(({ id }) => id === router.query.get("sort"))?.id ?? "name");
-const shown = $derived(sortPeople(matching, order, loadedSummaryOf, session.serverNow()));
+const shown = $derived(sortPeople(matching, order, loadedSummaryOf, session.calendarNow()));
 const colors = $derived.by(() => {
 	directory.known;
 	const ids = all.map(({ id }) => id);

@@ -29,7 +29,7 @@ interface Props {
 const { person, token, rooms, summaries }: Props = $props();
 
 const { last_session: last, name } = $derived(person);
-const nowMs = session.serverNow();
+const nowMs = session.calendarNow();
 const loaded = $derived(summaries.of(person));
 const summary = $derived(typeof loaded === "string" ? undefined : loaded);
 const lastPaced = $derived(summary?.lastPaced);

@@ -32,7 +32,7 @@ const color = $derived(isChange(trend) && measure.key !== "coherence" ? "text-st
 		{#if isChange(trend)}
 			<small class="block text-caption">{changeText(trend, measure)}</small>
 		{/if}
-		{#if isOld(trends.to, session.serverNow())}
+		{#if isOld(trends.to, session.calendarNow())}
 			<small class="block text-caption">As of {dayText(trends.to)}</small>
 		{/if}
 	</span>

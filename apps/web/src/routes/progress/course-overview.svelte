@@ -51,7 +51,7 @@ const plan = $derived(mine ? { ...mine.plan, rhythm: mine.rhythm } : hosted?.pla
 const pauses = $derived(hosted?.practice_pauses ?? []);
 const joined = $derived(meetings.value?.filter(({ attendees }) => attendees?.includes(personId)) ?? []);
 const weeks = $derived(
-	courseWeeks([...all, ...joined, ...(isOwn ? practiceOnDevice() : [])], pauses, session.serverNow()),
+	courseWeeks([...all, ...joined, ...(isOwn ? practiceOnDevice() : [])], pauses, session.calendarNow()),
 );
 const period = $derived({ from: weeks[0]!.from, until: weeks.at(-1)!.until });
 const practice = $derived(within(period, all).filter(({ is_practice }) => is_practice));

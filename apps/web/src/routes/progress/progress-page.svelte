@@ -215,7 +215,7 @@ const hrefOf = (id: string): string =>
 			{all}
 			{meetings}
 			{rooms}
-			badFeelings={isMe ? 0 : currentBadFeelings(course!.paced.sessions, session.serverNow())}
+			badFeelings={isMe ? 0 : currentBadFeelings(course!.paced.sessions, session.calendarNow())}
 			{compared}
 			measures={kind ? measures : []}
 			trends={kindTrends}

@@ -1,4 +1,4 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { ServerClock } from "./server-clock.ts";
 
 describe("ServerClock", () => {
@@ -22,6 +22,16 @@ describe("ServerClock", () => {
 			clock.observe(local + 50);
 		}
 		expect(clock.offsetMs).toBe(50);
+	});
+
+	it("knows the date after a sleep in which the local time stood still, although the device's clock is wrong", () => {
+		const wallClock = vi.spyOn(Date, "now").mockReturnValue(500);
+		const clock = new ServerClock(() => 0);
+		clock.observe(9000);
+		wallClock.mockReturnValue(86_400_500);
+		const times = [clock.now(), clock.calendarNow()];
+		wallClock.mockRestore();
+		expect(times).toEqual([9000, 86_409_000]);
 	});
 
 	it("ignores jitter of 2 ms or less", () => {

@@ -12,6 +12,8 @@ export class ServerClock {
 	readonly #offsets: number[] = [];
 	#offset = 0;
 	#holds = 0;
+	/** Server time minus the device's wall clock at the last timestamp, in ms. */
+	#wallOffset = 0;
 
 	constructor(localTime: () => number) {
 		this.#localTime = localTime;
@@ -37,8 +39,14 @@ export class ServerClock {
 		return this.#localTime() + this.#offset;
 	}
 
+	/** Returns the server time for dates, in epoch ms. It is less exact than {@link now}, which can stand still while a phone sleeps. */
+	calendarNow(): number {
+		return Date.now() + this.#wallOffset;
+	}
+
 	/** Records the timestamp of a frame that just arrived. */
 	observe(serverTime: number): void {
+		this.#wallOffset = serverTime - Date.now();
 		this.#offsets.push(serverTime - this.#localTime());
 		if (this.#offsets.length > STAMPS) this.#offsets.shift();
 		this.#adjust();
