@@ -20,6 +20,22 @@ test("a tab of an earlier build loads the new one when it opens another page", a
 	await expect(page.locator('script[src="/assets/earlier.js"]')).toHaveCount(0);
 });
 
+test("a part of a page whose download fails says so, and appears without a reload", async ({
+	browser,
+	platform,
+}) => {
+	const page = await (await browser.newContext({ baseURL: platform.url, serviceWorkers: "block" })).newPage();
+	await page.route("**/assets/next-steps-*", (route) => route.abort());
+	await page.goto("/?view=live");
+	await expect(page.getByTestId("missing-part")).toContainText("could not be loaded");
+	await page.screenshot({ path: test.info().outputPath("missing.png") });
+	await page.evaluate(() => document.body.setAttribute("data-same-document", ""));
+	await page.unrouteAll();
+	await expect(page.getByRole("navigation", { name: "Next steps" })).toBeVisible();
+	await expect(page.getByTestId("missing-part")).toHaveCount(0);
+	await expect(page.locator("[data-same-document]")).toHaveCount(1);
+});
+
 test("another application's page on the same site does not replace Home", async ({ browser, platform }) => {
 	const context = await browser.newContext({ baseURL: platform.url });
 	const page = await context.newPage();

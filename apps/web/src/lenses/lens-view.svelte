@@ -8,7 +8,7 @@ import type { ViewLayout } from "../tiles/layout/view-layout.svelte.ts";
 import TileGrid from "../tiles/tile-grid.svelte";
 import { shareColors } from "../tiles/view-colors.ts";
 import EmptyState from "../ui/empty-state.svelte";
-import { Loaded } from "../ui/loaded.svelte.ts";
+import { LoadedCode } from "../ui/loaded-code.svelte.ts";
 import Loading from "../ui/loading.svelte";
 import HistoryNotice from "./history-notice.svelte";
 import type { EntriesByLens } from "./lens-entries.ts";
@@ -42,7 +42,8 @@ const colors = $derived.by(() => {
 	return untrack(() => sensorColors(sensors));
 });
 shareColors((sensorId) => colors.get(sensorId));
-const own = $derived(lens?.layout === "own" && lens.load ? new Loaded(loadWhenSafe(lens.load)) : undefined);
+const load = $derived(lens?.layout === "own" ? lens.load : undefined);
+const own = $derived(load && new LoadedCode(() => loadWhenSafe(load)));
 </script>
 
 <HistoryNotice {sensors} />
@@ -73,9 +74,9 @@ const own = $derived(lens?.layout === "own" && lens.load ? new Loaded(loadWhenSa
 {:else if lens && own}
 	{#if own.value}
 		<own.value.default {entries} {sensors} />
-	{:else if own.error}
+	{:else if own.hasFailed}
 		<EmptyState title="This view could not be loaded">
-			{own.error instanceof Error ? own.error.message : String(own.error)}
+			Retrying …
 			{#snippet actions()}
 				<button type="button" class="btn btn-primary" onclick={() => location.reload()}>Reload</button>
 			{/snippet}

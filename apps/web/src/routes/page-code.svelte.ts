@@ -5,19 +5,18 @@ import type { PageName } from "../stores/navigation/route-match.ts";
 import { isTabOutdated } from "../stores/served-version.ts";
 import { session } from "../stores/session.svelte.ts";
 import { sharingNow } from "../stores/sharing-now.svelte.ts";
-import { Loaded } from "../ui/loaded.svelte.ts";
+import { LoadedCode } from "../ui/loaded-code.svelte.ts";
 import { type PageModule, pageLoader } from "./pages.ts";
 
 /**
  * Loads page modules lazily. If a module failed to load during an outage, the tab is reloaded once the server is back,
- * because browsers cache failed imports permanently.
+ * because older browsers cache failed imports permanently.
  *
  * The tab is never reloaded while this device is sharing its sensors, because that would stop the sharing and lose
  * queued samples.
  */
 class PageCode {
-	readonly #pages = new Map<PageName, Loaded<PageModule> | undefined>();
-	#isMissing = false;
+	readonly #pages = new Map<PageName, LoadedCode<PageModule> | undefined>();
 	#wasOpen = false;
 
 	constructor() {
@@ -25,14 +24,14 @@ class PageCode {
 			$effect(() => {
 				if (session.state !== "open") return;
 				// Reload only after a reconnect. If the import failed without an outage, it would fail again after the reload.
-				if (this.#isMissing && this.#wasOpen) untrack(reloadIfIdle);
+				if (this.#wasOpen) untrack(() => this.#reloadIfMissing());
 				this.#wasOpen = true;
 			});
 		});
 	}
 
 	/** Returns a page's module, or undefined if this build does not contain the page. */
-	of(page: PageName): Loaded<PageModule> | undefined {
+	of(page: PageName): LoadedCode<PageModule> | undefined {
 		if (!this.#pages.has(page)) this.#pages.set(page, this.#load(page));
 		return this.#pages.get(page);
 	}
@@ -42,14 +41,14 @@ class PageCode {
 		if (await isTabOutdated()) reloadIfIdle();
 	}
 
-	#load(page: PageName): Loaded<PageModule> | undefined {
+	#reloadIfMissing(): void {
+		if ([...this.#pages.values()].some((code) => code?.hasFailed)) reloadIfIdle();
+	}
+
+	#load(page: PageName): LoadedCode<PageModule> | undefined {
 		const load = pageLoader(page);
 		if (load === undefined) return undefined;
-		const loading = loadWhenSafe(load);
-		loading.catch(() => {
-			this.#isMissing = true;
-		});
-		return new Loaded(loading);
+		return new LoadedCode(() => loadWhenSafe(load));
 	}
 }
 

@@ -2,6 +2,7 @@
 import { callNow } from "../stores/call-now.svelte.ts";
 import type { RouteMatch } from "../stores/navigation/route-match.ts";
 import { sharingNow } from "../stores/sharing-now.svelte.ts";
+import OnDemand from "../ui/on-demand.svelte";
 
 /** Keeps this device's meeting and sharing going across pages and reloads. */
 const { match }: { match: RouteMatch | undefined } = $props();
@@ -15,17 +16,29 @@ const isElsewhere = $derived(roomId !== undefined && match?.params.id !== roomId
 {#if callNow.interrupted}
 	<!-- The room's page shows its join form instead. -->
 	{#if (match?.page !== "room" && match?.page !== "session") || match.params.id !== callNow.interrupted.id}
-		{#await import("../features/meeting/rejoin-notice.svelte") then { default: RejoinNotice }}
-			<RejoinNotice room={callNow.interrupted} />
-		{/await}
+		<OnDemand load={() => import("../features/meeting/rejoin-notice.svelte")}>
+			{#snippet children(
+				RejoinNotice,
+			)}
+				<RejoinNotice room={callNow.interrupted!} />
+			{/snippet}
+		</OnDemand>
 	{/if}
 {:else if interrupted}
-	{#await import("../features/sensing/resume-sharing.svelte") then { default: ResumeSharing }}
-		<ResumeSharing share={interrupted} />
-	{/await}
+	<OnDemand load={() => import("../features/sensing/resume-sharing.svelte")}>
+		{#snippet children(
+			ResumeSharing,
+		)}
+			<ResumeSharing share={interrupted} />
+		{/snippet}
+	</OnDemand>
 {/if}
 {#if isElsewhere}
-	{#await import("../features/sessions/sharing-presence.svelte") then { default: SharingPresence }}
-		<SharingPresence roomId={roomId!} />
-	{/await}
+	<OnDemand load={() => import("../features/sessions/sharing-presence.svelte")}>
+		{#snippet children(
+			SharingPresence,
+		)}
+			<SharingPresence roomId={roomId!} />
+		{/snippet}
+	</OnDemand>
 {/if}

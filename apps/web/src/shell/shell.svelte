@@ -12,6 +12,7 @@ import { isPublicPage } from "../stores/navigation/route-match.ts";
 import { router } from "../stores/navigation/router.svelte.ts";
 import { session } from "../stores/session.svelte.ts";
 import { staleness } from "../stores/staleness.svelte.ts";
+import OnDemand from "../ui/on-demand.svelte";
 import AccessGate from "./access-gate.svelte";
 import BottomBar from "./bottom-bar.svelte";
 import ConnectionBanner from "./connection-banner.svelte";
@@ -75,11 +76,16 @@ const code = $derived(page === undefined ? undefined : pageCode.of(page === "ses
 				<ConnectionBanner />
 				<!-- The dashboard lists all checks, and a stage has its own notice. -->
 				{#if person.me && person.isOperator && page !== "admin" && !callNow.hasStage}
-					{#await import("../features/checks/checks-banner.svelte") then { default: ChecksBanner }}
-						<ChecksBanner />
-					{:catch}
-						<!-- The server is offline, which the connection banner reports. -->
-					{/await}
+					<OnDemand load={() => import("../features/checks/checks-banner.svelte")}>
+						{#snippet children(
+							ChecksBanner,
+						)}
+							<ChecksBanner />
+						{/snippet}
+						{#snippet failed()}
+							<!-- The server is offline, which the connection banner reports. -->
+						{/snippet}
+					</OnDemand>
 				{/if}
 				<!-- These notices offer to share, and nothing may share a running practice. -->
 				{#if page !== "practice"}
@@ -99,9 +105,13 @@ const code = $derived(page === undefined ? undefined : pageCode.of(page === "ses
 </AccessGate>
 
 {#if callNow.room}
-	{#await import("../features/meeting/call-window.svelte") then { default: CallWindow }}
-		<CallWindow room={callNow.room} />
-	{/await}
+	<OnDemand load={() => import("../features/meeting/call-window.svelte")}>
+		{#snippet children(
+			CallWindow,
+		)}
+			<CallWindow room={callNow.room!} />
+		{/snippet}
+	</OnDemand>
 {/if}
 
 {#snippet content()}
@@ -110,8 +120,8 @@ const code = $derived(page === undefined ? undefined : pageCode.of(page === "ses
 			<NotFound />
 		{:else if code.value}
 			<code.value.default params={match.params} />
-		{:else if code.error || session.announced}
-			<PageUnavailable hasFailed={code.error !== undefined} />
+		{:else if code.hasFailed || session.announced}
+			<PageUnavailable hasFailed={code.hasFailed} />
 		{:else}
 			<p class="hint" role="status">Loading</p>
 		{/if}

@@ -14,7 +14,7 @@ $effect.root(() => {
 /**
  * Runs a dynamic import immediately, or after reconnecting if this device is sharing while offline.
  *
- * Browsers cache a failed import until the tab is reloaded, and a reload would stop sharing and lose queued samples.
+ * Older browsers cache a failed import until the tab is reloaded, and a reload would stop sharing and lose queued samples.
  */
 export function loadWhenSafe<Code>(load: () => Promise<Code>): Promise<Code> {
 	return untrack(() => sharingNow.stop && session.state !== "open")

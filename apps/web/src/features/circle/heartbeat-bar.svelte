@@ -8,6 +8,7 @@ const outputs = new Outputs("feel");
 import X from "@lucide/svelte/icons/x";
 import { pulseSignals } from "../../lenses/people/pulse-signals.ts";
 import { sensorHref } from "../../stores/navigation/route-match.ts";
+import OnDemand from "../../ui/on-demand.svelte";
 import type { RoomPerson } from "../meeting/room-people.ts";
 import OutputSwitches from "../rooms/output-switches.svelte";
 import type { RoomClock } from "../rooms/room-clock.ts";
@@ -33,14 +34,18 @@ const bodies = $derived((person ? [person] : group).flatMap(({ body }) => body ?
 	title="Beats are predicted from the recent rhythm. Not a medical device."
 >
 	<b class="max-w-40 truncate">{person?.name ?? "The group"}</b>
-	{#await import("../rooms/feel/feel-player.svelte") then { default: FeelPlayer }}
-		<FeelPlayer
-			people={bodies.map(({ sensors, signals }) => pulseSignals(sensors, signals.heart))}
-			own={person?.isMe && person.body === undefined ? ownBuffers() : undefined}
-			{clock}
-			{outputs}
-		/>
-	{/await}
+	<OnDemand load={() => import("../rooms/feel/feel-player.svelte")}>
+		{#snippet children(
+			FeelPlayer,
+		)}
+			<FeelPlayer
+				people={bodies.map(({ sensors, signals }) => pulseSignals(sensors, signals.heart))}
+				own={person?.isMe && person.body === undefined ? ownBuffers() : undefined}
+				{clock}
+				{outputs}
+			/>
+		{/snippet}
+	</OnDemand>
 	<OutputSwitches {outputs} />
 	{#if person?.body}
 		<a class="hstack touch-target text-link" href={sensorHref(person.body.lead.sensorId)}>Details</a>

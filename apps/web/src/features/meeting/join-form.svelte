@@ -5,6 +5,7 @@ import { onMount, type Snippet } from "svelte";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { BODY_SOURCES } from "../../stores/source-quality.ts";
 import { word } from "../../text/word.ts";
+import OnDemand from "../../ui/on-demand.svelte";
 import Problem from "../../ui/problem.svelte";
 import AccountForm from "../account/account-form.svelte";
 import OwnVideo from "../calls/own-video.svelte";
@@ -112,11 +113,15 @@ function send(): Promise<void> {
 							: "Your camera is off"}
 					</p>
 				{/if}
-				{#await import("../calls/media-buttons.svelte") then { default: MediaButtons }}
-					<div class="hstack relative gap-2">
-						<MediaButtons {media} isCameraBlocked={meeting.isCameraBlocked} />
-					</div>
-				{/await}
+				<OnDemand load={() => import("../calls/media-buttons.svelte")}>
+					{#snippet children(
+						MediaButtons,
+					)}
+						<div class="hstack relative gap-2">
+							<MediaButtons {media} isCameraBlocked={meeting.isCameraBlocked} />
+						</div>
+					{/snippet}
+				</OnDemand>
 			</div>
 			{#if !hasOptions}
 				{#each Object.entries(media.notices) as [kind, text] (kind)}
@@ -137,9 +142,13 @@ function send(): Promise<void> {
 				<summary class="text-sm text-soft">Devices and call privacy</summary>
 				<div class="vstack gap-3 pt-2">
 					{#if hasOptions && media}
-						{#await import("../calls/device-settings.svelte") then { default: DeviceSettings }}
-							<DeviceSettings {media} />
-						{/await}
+						<OnDemand load={() => import("../calls/device-settings.svelte")}>
+							{#snippet children(
+								DeviceSettings,
+							)}
+								<DeviceSettings {media} />
+							{/snippet}
+						</OnDemand>
 					{/if}
 					<p class="text-sm">
 						Sensocto does not record calls. In a direct call, the others can find out your IP address.

@@ -1,8 +1,7 @@
 <script lang="ts">
 import CalendarCheck from "@lucide/svelte/icons/calendar-check";
-import { ApiError } from "../../api/api-error.ts";
 import DialogButton from "../../ui/dialog-button.svelte";
-import Problem from "../../ui/problem.svelte";
+import OnDemand from "../../ui/on-demand.svelte";
 
 interface Named {
 	readonly id: string;
@@ -30,11 +29,12 @@ const label = $derived(name === undefined ? "Plan for a room" : `Plan for ${name
 		close,
 	)}
 		<h2 class="wrap-anywhere">{label}</h2>
-		{#await import("./host-plan-form.svelte") then { default: HostPlanForm }}
-			<HostPlanForm {rooms} {person} {close} saved={() => onchange?.()} />
-		{:catch error}
-			<Problem message={ApiError.unreachable("", error).message} />
-			<button type="button" class="btn" onclick={close}>Close</button>
-		{/await}
+		<OnDemand load={() => import("./host-plan-form.svelte")} {close}>
+			{#snippet children(
+				HostPlanForm,
+			)}
+				<HostPlanForm {rooms} {person} {close} saved={() => onchange?.()} />
+			{/snippet}
+		</OnDemand>
 	{/snippet}
 </DialogButton>

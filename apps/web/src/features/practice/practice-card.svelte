@@ -1,7 +1,6 @@
 <script lang="ts">
 import Bell from "@lucide/svelte/icons/bell";
 import Sliders from "@lucide/svelte/icons/sliders-horizontal";
-import { ApiError } from "../../api/api-error.ts";
 import { person } from "../../stores/account/me.svelte.ts";
 import { BODY_SOURCES } from "../../stores/source-quality.ts";
 import { counted } from "../../text/counted.ts";
@@ -9,6 +8,7 @@ import { roundedText } from "../../text/number-text.ts";
 import { word } from "../../text/word.ts";
 import DialogButton from "../../ui/dialog-button.svelte";
 import { keepInView } from "../../ui/keep-in-view.ts";
+import OnDemand from "../../ui/on-demand.svelte";
 import Problem from "../../ui/problem.svelte";
 import { meeting } from "../meeting/meeting.svelte.ts";
 import type { SourceId } from "../sensing/sensing.ts";
@@ -146,12 +146,13 @@ function startResting(): void {
 				close,
 			)}
 				<h2>Reminder</h2>
-				{#await import("./reminder-form.svelte") then { default: ReminderForm }}
-					<ReminderForm {plan} description={[summary, origin].filter(Boolean).join(" · ")} {close} />
-				{:catch error}
-					<Problem message={ApiError.unreachable("", error).message} />
-					<button type="button" class="btn" onclick={close}>Close</button>
-				{/await}
+				<OnDemand load={() => import("./reminder-form.svelte")} {close}>
+					{#snippet children(
+						ReminderForm,
+					)}
+						<ReminderForm {plan} description={[summary, origin].filter(Boolean).join(" · ")} {close} />
+					{/snippet}
+				</OnDemand>
 			{/snippet}
 		</DialogButton>
 		<button
@@ -175,11 +176,13 @@ function startResting(): void {
 	{#if !asksForSources}
 		{@render sourceChoice()}
 	{/if}
-	{#await import("./own-plan-editor.svelte") then { default: OwnPlanEditor }}
-		<OwnPlanEditor {mine} />
-	{:catch error}
-		<Problem message={ApiError.unreachable("", error).message} />
-	{/await}
+	<OnDemand load={() => import("./own-plan-editor.svelte")}>
+		{#snippet children(
+			OwnPlanEditor,
+		)}
+			<OwnPlanEditor {mine} />
+		{/snippet}
+	</OnDemand>
 	<hr class="border-line">
 	<button type="button" class="btn" disabled={starter.isBusy} onclick={startResting}>Resting reading</button>
 	<Problem

@@ -4,6 +4,7 @@ import { person } from "../../stores/account/me.svelte.ts";
 import { controlAttempt } from "../../stores/control-attempt.svelte.ts";
 import { pulse } from "../../stores/pulse.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
+import OnDemand from "../../ui/on-demand.svelte";
 import Problem from "../../ui/problem.svelte";
 import StorageNotice from "../recordings/storage-notice.svelte";
 import type { RoomSession } from "../rooms/room-session.svelte.ts";
@@ -91,9 +92,13 @@ const wantsPause = $derived(guided?.pauses.some(({ user_id }) => user_id === per
 			<X size={16} />
 		</button>
 		{#if person.me?.is_guest}
-			{#await import("../account/keep-or-delete.svelte") then { default: KeepOrDelete }}
-				<KeepOrDelete class="basis-full pb-1.5" />
-			{/await}
+			<OnDemand load={() => import("../account/keep-or-delete.svelte")}>
+				{#snippet children(
+					KeepOrDelete,
+				)}
+					<KeepOrDelete class="basis-full pb-1.5" />
+				{/snippet}
+			</OnDemand>
 		{/if}
 	</section>
 {/if}

@@ -1,4 +1,5 @@
 <script lang="ts">
+import OnDemand from "../../ui/on-demand.svelte";
 import type { RoomSession } from "../rooms/room-session.svelte.ts";
 import { announcePhases } from "./follow-phases.svelte.ts";
 
@@ -10,7 +11,11 @@ const hasSession = $derived(live.lastGuidedId !== undefined);
 </script>
 
 {#if hasSession}
-	{#await import("./session-bar.svelte") then { default: SessionBar }}
-		<SessionBar {live} />
-	{/await}
+	<OnDemand load={() => import("./session-bar.svelte")}>
+		{#snippet children(
+			SessionBar,
+		)}
+			<SessionBar {live} />
+		{/snippet}
+	</OnDemand>
 {/if}

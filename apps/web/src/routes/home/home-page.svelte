@@ -14,6 +14,7 @@ import { session } from "../../stores/session.svelte.ts";
 import { word } from "../../text/word.ts";
 import { Loaded } from "../../ui/loaded.svelte.ts";
 import Loading from "../../ui/loading.svelte";
+import OnDemand from "../../ui/on-demand.svelte";
 import NoAccess from "../lobby/no-access.svelte";
 import ConcernList from "./concern-list.svelte";
 import FirstStart from "./first-start.svelte";
@@ -69,9 +70,13 @@ $effect(() => {
 
 {#snippet demoCard()}
 	{#if demoRoom}
-		{#await import("./demo-room-card.svelte") then { default: DemoRoomCard }}
-			<DemoRoomCard room={demoRoom} />
-		{/await}
+		<OnDemand load={() => import("./demo-room-card.svelte")}>
+			{#snippet children(
+				DemoRoomCard,
+			)}
+				<DemoRoomCard room={demoRoom} />
+			{/snippet}
+		</OnDemand>
 	{/if}
 {/snippet}
 
@@ -105,9 +110,13 @@ $effect(() => {
 		<RunningSessions />
 		{#if view === "live"}
 			{#if person.isOperator}
-				{#await import("./next-steps.svelte") then { default: NextSteps }}
-					<NextSteps {demoRoom} />
-				{/await}
+				<OnDemand load={() => import("./next-steps.svelte")}>
+					{#snippet children(
+						NextSteps,
+					)}
+						<NextSteps {demoRoom} />
+					{/snippet}
+				</OnDemand>
 			{/if}
 			<SavedViewList />
 			<SensorConsole />

@@ -22,6 +22,7 @@ import { word } from "../../text/word.ts";
 import { LAYOUT_PARAMETER, ViewLayout } from "../../tiles/layout/view-layout.svelte.ts";
 import EmptyState from "../../ui/empty-state.svelte";
 import { canEnterFullScreen, enterFullScreen } from "../../ui/full-screen.ts";
+import OnDemand from "../../ui/on-demand.svelte";
 import type { PageProps } from "../pages.ts";
 import AttentionStrip from "./attention-strip.svelte";
 import NoAccess from "./no-access.svelte";
@@ -156,9 +157,13 @@ const hrefOf = (id: string): string => router.keeping(["q", LAYOUT_PARAMETER], r
 				>
 					{#snippet emptyAction()}
 						{#if lens && person.isOperator}
-							{#await import("./scenario-offer.svelte") then { default: ScenarioOffer }}
-								<ScenarioOffer lensId={lens.id} />
-							{/await}
+							<OnDemand load={() => import("./scenario-offer.svelte")}>
+								{#snippet children(
+									ScenarioOffer,
+								)}
+									<ScenarioOffer lensId={lens.id} />
+								{/snippet}
+							</OnDemand>
 						{/if}
 					{/snippet}
 				</LensView>

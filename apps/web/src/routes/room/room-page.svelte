@@ -28,6 +28,7 @@ import { LAYOUT_PARAMETER, ViewLayout } from "../../tiles/layout/view-layout.sve
 import { shareLimits } from "../../tiles/view-limits.ts";
 import EmptyState from "../../ui/empty-state.svelte";
 import Loading from "../../ui/loading.svelte";
+import OnDemand from "../../ui/on-demand.svelte";
 import Problem from "../../ui/problem.svelte";
 import type { PageProps } from "../pages.ts";
 import AddSensors from "./add-sensors.svelte";
@@ -142,9 +143,13 @@ const join = () => joining.run(() => roomApi.joinOpen(roomId));
 </script>
 
 {#if room?.waiting?.length && !live.end}
-	{#await import("../../features/rooms/waiting/waiting-list.svelte") then { default: WaitingList }}
-		<WaitingList {live} />
-	{/await}
+	<OnDemand load={() => import("../../features/rooms/waiting/waiting-list.svelte")}>
+		{#snippet children(
+			WaitingList,
+		)}
+			<WaitingList {live} />
+		{/snippet}
+	</OnDemand>
 {/if}
 {#if live.end}
 	<EmptyState title={live.end === "closed" ? "This room was deleted" : "You are not in this room"}>
@@ -159,44 +164,61 @@ const join = () => joining.run(() => roomApi.joinOpen(roomId));
 {:else if room === undefined}
 	<Loading class="page">Joining …</Loading>
 {:else if isOnStage}
-	{#await import("./stage.svelte")}
-		<Loading class="page">Joining …</Loading>
-	{:then { default: Stage }}
-		{#key roomId}
-			<Stage {live} {room} {signals} onended={() => (endedId = live.lastGuidedId)} />
-		{/key}
-	{/await}
+	<OnDemand load={() => import("./stage.svelte")}>
+		{#snippet pending()}
+			<Loading class="page">Joining …</Loading>
+		{/snippet}
+		{#snippet children(
+			Stage,
+		)}
+			{#key roomId}
+				<Stage {live} {room} {signals} onended={() => (endedId = live.lastGuidedId)} />
+			{/key}
+		{/snippet}
+	</OnDemand>
 {:else if room.is_practice && room.my_role && !(asksToJoin && live.guided)}
-	{#await import("../../features/practice/practice-exit.svelte") then { default: PracticeExit }}
-		<PracticeExit {live} />
-	{/await}
+	<OnDemand load={() => import("../../features/practice/practice-exit.svelte")}>
+		{#snippet children(
+			PracticeExit,
+		)}
+			<PracticeExit {live} />
+		{/snippet}
+	</OnDemand>
 {:else if asksToJoin && room.my_role}
 	<div data-whole-page>
-		{#await import("../../features/meeting/join-form.svelte") then { default: JoinForm }}
-			<JoinForm {room} {takesPart} action="Join" {enter}>
-				<p>
-					{#if callNow.interrupted?.id === roomId}
-						You left when the page reloaded. Join again to continue.
-					{:else if live.guided}
-						A session is running. You will join as {person.me?.display_name}.
-					{:else}
-						You will join as {person.me?.display_name}.
-					{/if}
-				</p>
-				{#snippet foot()}
-					<button type="button" class="btn btn-ghost" data-testid="not-join" onclick={decline}>
-						{room.is_practice ? "End session" : "Open the room without joining"}
-					</button>
-				{/snippet}
-			</JoinForm>
-		{/await}
+		<OnDemand load={() => import("../../features/meeting/join-form.svelte")}>
+			{#snippet children(
+				JoinForm,
+			)}
+				<JoinForm {room} {takesPart} action="Join" {enter}>
+					<p>
+						{#if callNow.interrupted?.id === roomId}
+							You left when the page reloaded. Join again to continue.
+						{:else if live.guided}
+							A session is running. You will join as {person.me?.display_name}.
+						{:else}
+							You will join as {person.me?.display_name}.
+						{/if}
+					</p>
+					{#snippet foot()}
+						<button type="button" class="btn btn-ghost" data-testid="not-join" onclick={decline}>
+							{room.is_practice ? "End session" : "Open the room without joining"}
+						</button>
+					{/snippet}
+				</JoinForm>
+			{/snippet}
+		</OnDemand>
 	</div>
 {:else if course?.isLoading && !asksForSignals}
 	<Loading class="page">Joining …</Loading>
 {:else if course?.value && !asksForSignals}
-	{#await import("./group-overview.svelte") then { default: GroupOverview }}
-		<GroupOverview {live} {room} course={course.value} onchange={() => course.refresh()} />
-	{/await}
+	<OnDemand load={() => import("./group-overview.svelte")}>
+		{#snippet children(
+			GroupOverview,
+		)}
+			<GroupOverview {live} {room} course={course.value!} onchange={() => course.refresh()} />
+		{/snippet}
+	</OnDemand>
 {:else}
 	<PageHeader
 		title={room.name}

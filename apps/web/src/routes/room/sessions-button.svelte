@@ -3,6 +3,7 @@ import CalendarClock from "@lucide/svelte/icons/calendar-clock";
 import type { RoomView } from "@sensocto/protocol";
 import type { RoomSession } from "../../features/rooms/room-session.svelte.ts";
 import DialogButton from "../../ui/dialog-button.svelte";
+import OnDemand from "../../ui/on-demand.svelte";
 
 /** `text` replaces the button's label. */
 const {
@@ -23,8 +24,12 @@ const {
 	{#snippet children(
 		close,
 	)}
-		{#await import("../../features/sessions/room-sessions.svelte") then { default: RoomSessions }}
-			<RoomSessions {live} {room} {close} />
-		{/await}
+		<OnDemand load={() => import("../../features/sessions/room-sessions.svelte")} {close}>
+			{#snippet children(
+				RoomSessions,
+			)}
+				<RoomSessions {live} {room} {close} />
+			{/snippet}
+		</OnDemand>
 	{/snippet}
 </DialogButton>

@@ -18,6 +18,7 @@ import { controlAttempt } from "../../stores/control-attempt.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { peopleNames } from "../../stores/people-names.svelte.ts";
 import { sharedSources } from "../../stores/source-quality.ts";
+import OnDemand from "../../ui/on-demand.svelte";
 import Problem from "../../ui/problem.svelte";
 import VideoTiles from "./video-tiles.svelte";
 
@@ -144,16 +145,20 @@ function muteOf(person: RoomPerson): (() => void) | undefined {
 	</div>
 {:else if isCircleLarge && hasRows}
 	<div class="side" style:--count={rows.length}>
-		{#await import("../../features/circle/host-rows.svelte") then { default: HostRows }}
-			<HostRows
-				people={rows}
-				{pacerHistory}
-				{colorOf}
-				{pausedIds}
-				isInRoom={(id) => live.sensorIds.has(id)}
-				{muteOf}
-			/>
-		{/await}
+		<OnDemand load={() => import("../../features/circle/host-rows.svelte")}>
+			{#snippet children(
+				HostRows,
+			)}
+				<HostRows
+					people={rows}
+					{pacerHistory}
+					{colorOf}
+					{pausedIds}
+					isInRoom={(id) => live.sensorIds.has(id)}
+					{muteOf}
+				/>
+			{/snippet}
+		</OnDemand>
 	</div>
 {/if}
 

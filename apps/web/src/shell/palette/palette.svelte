@@ -3,7 +3,7 @@ import { ApiError } from "../../api/api-error.ts";
 import { rest } from "../../api/rest-client.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { word } from "../../text/word.ts";
-import { Loaded } from "../../ui/loaded.svelte.ts";
+import { LoadedCode } from "../../ui/loaded-code.svelte.ts";
 import Problem from "../../ui/problem.svelte";
 import { ownItems } from "./palette-items.ts";
 import { type Found, foundItem, matching, type PaletteItem } from "./palette-match.ts";
@@ -20,7 +20,7 @@ const own = $derived(
 	ownItems().map((item) => ({ ...item, title: word(item.title), detail: word(item.detail) })),
 );
 // Every page contains the palette, so the saved views load on demand.
-const saved = new Loaded(import("../../features/viewer/saved/saved-views.svelte.ts"));
+const saved = new LoadedCode(() => import("../../features/viewer/saved/saved-views.svelte.ts"));
 const views = $derived(
 	(saved.value?.savedViews.all ?? []).map(({ href, name }) => ({
 		id: `view:${name}`,
@@ -29,7 +29,7 @@ const views = $derived(
 		href,
 	})),
 );
-const topicModule = new Loaded(import("./topic-items.ts"));
+const topicModule = new LoadedCode(() => import("./topic-items.ts"));
 const topics = $derived(text.trim() === "" ? [] : (topicModule.value?.topicItems() ?? []));
 const items = $derived([
 	...matching(views, text),

@@ -6,6 +6,7 @@ import { router } from "../../../stores/navigation/router.svelte.ts";
 import { StoredNumber } from "../../../stores/stored-number.svelte.ts";
 import { word } from "../../../text/word.ts";
 import Divider from "../../../ui/divider.svelte";
+import OnDemand from "../../../ui/on-demand.svelte";
 import { shareAnnotations } from "../annotations/share-annotations.svelte.ts";
 import type { RoomSession } from "../room-session.svelte.ts";
 import HeldControl from "../surfaces/control/held-control.svelte";
@@ -72,9 +73,13 @@ const side = new StoredNumber("room-side", 340);
 			<Divider label="Side panel width" min={280} max={900} bind:width={side.value} />
 		</div>
 		<aside class="vstack">
-			{#await import("./room-side.svelte") then { default: RoomSide }}
-				<RoomSide {live} {panel} />
-			{/await}
+			<OnDemand load={() => import("./room-side.svelte")}>
+				{#snippet children(
+					RoomSide,
+				)}
+					<RoomSide {live} {panel} />
+				{/snippet}
+			</OnDemand>
 		</aside>
 	{/if}
 </div>

@@ -4,6 +4,7 @@ import type { TrendAxis } from "../../../charts/trend/trend-axis.svelte.ts";
 import { coordinatesText } from "../../../lenses/location/geodesy.ts";
 import { mapTrack } from "../../../lenses/location/map-track.ts";
 import Loading from "../../../ui/loading.svelte";
+import OnDemand from "../../../ui/on-demand.svelte";
 import type { ViewerSignal } from "../view/viewer-signals.ts";
 import type { SignalReader } from "./signal-reader.svelte.ts";
 
@@ -33,19 +34,25 @@ const place = $derived(drawn.last ? coordinatesText(drawn.last, 5) : "no positio
 </script>
 
 <div class="box flex-1 min-h-0 isolate">
-	{#await import("../../../lenses/location/map-view.svelte")}
-		<Loading>Loading the map …</Loading>
-	{:then { default: MapView }}
-		<MapView
-			tracks={[drawn]}
-			brightFromMs={0}
-			chosen={sensor.sensor_id}
-			{follow}
-			summary="{sensor.sensor_name}: {place}"
-			onfollow={(on) => (follow = on)}
-		/>
-	{:catch}
-		<p role="alert">The map could not be loaded. Position: {place}</p>
-	{/await}
+	<OnDemand load={() => import("../../../lenses/location/map-view.svelte")}>
+		{#snippet pending()}
+			<Loading>Loading the map …</Loading>
+		{/snippet}
+		{#snippet children(
+			MapView,
+		)}
+			<MapView
+				tracks={[drawn]}
+				brightFromMs={0}
+				chosen={sensor.sensor_id}
+				{follow}
+				summary="{sensor.sensor_name}: {place}"
+				onfollow={(on) => (follow = on)}
+			/>
+		{/snippet}
+		{#snippet failed()}
+			<p role="alert">The map could not be loaded. Position: {place}</p>
+		{/snippet}
+	</OnDemand>
 </div>
 <p class="text-muted text-note">Position {place}</p>

@@ -1,5 +1,6 @@
 <script lang="ts">
 import type { Snippet } from "svelte";
+import OnDemand from "../../../../ui/on-demand.svelte";
 import Problem from "../../../../ui/problem.svelte";
 import ControlBar from "../control/control-bar.svelte";
 import AddFiles from "./add-files.svelte";
@@ -60,9 +61,13 @@ const isEmpty = $derived(item === undefined);
 				reorder={(ids) => act("reorder", { item_ids: ids })}
 			/>
 			{#if item?.source.startsWith("/") && !playlist.peer}
-				{#await import("../../file-ticket/file-ticket.svelte") then { default: FileTicket }}
-					<FileTicket {roomId} file={{ source: item.source }} />
-				{/await}
+				<OnDemand load={() => import("../../file-ticket/file-ticket.svelte")}>
+					{#snippet children(
+						FileTicket,
+					)}
+						<FileTicket {roomId} file={{ source: item.source }} />
+					{/snippet}
+				</OnDemand>
 			{/if}
 			{#if takesPart}
 				<AddFiles
