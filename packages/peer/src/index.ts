@@ -6,7 +6,7 @@ export { type MeshOptions, TopicMesh } from "./mesh/topic-mesh.ts";
 export { FrameReader, frame } from "./network/frames.ts";
 export type { Link, LinkListener, OpenLink, PeerNetwork } from "./network/link.ts";
 export type { NodeIdentity } from "./network/node-identity.ts";
-export { listenOnce, requestFrame } from "./network/one-request.ts";
+export { askOnce, listenOnce, requestFrame } from "./network/one-request.ts";
 export { type PeerAddress, readPeerAddress } from "./network/peer-address.ts";
 export { PROTOCOLS } from "./network/protocols.ts";
 export {
@@ -43,6 +43,7 @@ export { PEER_HOST_PATH, PEER_PAGE_PATH, type PeerHost, passOf, peerLink } from 
 export {
 	type ListedPeer,
 	MAX_LISTED_PEERS,
+	MAX_PEER_LIST_LENGTH,
 	PEER_LIST_S,
 	type PeerList,
 	readAddresses,
@@ -54,6 +55,7 @@ export { PEER_MESSAGE, peerMessage } from "./room/peer-message.ts";
 export {
 	encodeTicket,
 	isExpired,
+	leaderAddress,
 	leaderOf,
 	MAX_TICKET_LENGTH,
 	type RoomTicket,

@@ -251,6 +251,27 @@ describe.skipIf(problem !== undefined)(
 			await expectAccess(true);
 		});
 
+		it("admits no one to a copy with a revoked ticket, and drops the holders when the copy gets a new link", async () => {
+			const { room: there } = await ask(ann!, "POST", "/api/rooms", { name: "Evening" });
+			const ticket = await linkTo(there);
+			const { room: here } = await ask(bob!, "POST", "/api/rooms/join-ticket", { ticket });
+			const path = `/api/rooms/${here.id}`;
+			const isConnected = async () => (await ask(bob!, "GET", `${path}/leader`)).leader.state === "connected";
+			await waitUntil(isConnected, { what: "the connection" });
+			const [issuer, holder] = [await Caller.guest(ann!.server), await Caller.guest(bob!.server)];
+			await issuer.ok("POST", "/api/rooms/join", { code: there.join_code });
+			const { encoded } = await issuer.ok("GET", `/api/rooms/${there.id}/ticket`);
+			await issuer.ok("POST", `/api/rooms/${there.id}/leave`);
+			const refusal = await holder.send("POST", "/api/rooms/join-ticket", { ticket: encoded });
+			expect(refusal.body.error).toBe("ticket_over");
+
+			await holder.ok("POST", "/api/rooms/join-ticket", { ticket });
+			expect(await holder.status(path)).toBe(200);
+			await ask(ann!, "DELETE", `/api/rooms/${there.id}/ticket`);
+			await ask(bob!, "POST", "/api/rooms/join-ticket", { ticket: await linkTo(there) });
+			expect(await holder.status(path)).toBe(404);
+		});
+
 		it("shows the home server's members and sensors on the copy, until they are withdrawn or erased", async () => {
 			const { room: there } = await ask(ann!, "POST", "/api/rooms", {
 				name: "Choir",

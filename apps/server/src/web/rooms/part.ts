@@ -52,6 +52,7 @@ export function roomEndpointsPart(
 		clock,
 		documents: shared,
 		health: documents.health,
+		memberships,
 		rights,
 		rows: tickets,
 		store,

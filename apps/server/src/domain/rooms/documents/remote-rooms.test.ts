@@ -40,7 +40,13 @@ it("reports the published state of a room's synchronisation, and an expired tick
 		clock,
 		documents: { call: async () => room },
 		health: new DocumentHealth({ bus, clock }),
-		rights: { isValid: () => false, isConnecting: true, isOwn: () => false },
+		memberships: { leave: async () => {} },
+		rights: {
+			askWhetherRevoked: async () => false,
+			isValid: () => false,
+			isConnecting: true,
+			isOwn: () => false,
+		},
 		rows: {
 			visiting: async ({ roomId } = {}) => (roomId === id ? [{ roomId, ticket: encodeTicket(ticket) }] : []),
 		} as TicketRows,

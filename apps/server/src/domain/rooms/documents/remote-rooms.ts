@@ -3,10 +3,12 @@ import { SensoctoError } from "@sensocto/protocol";
 import type { ResponseBody, roomHomeServerSchema } from "@sensocto/protocol/schemas";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import { SerialQueue } from "../../../infrastructure/serial-queue.ts";
+import { hasOnlyTicket, isHostRole } from "../../../policy/rooms.ts";
 import type { DocumentHealth } from "../../../storage/documents/document-health.ts";
 import type { DocumentRegistry } from "../../../storage/documents/document-registry.ts";
 import type { DocumentRights } from "../../../storage/documents/tickets/document-rights.ts";
 import type { TicketRows } from "../../../storage/documents/tickets/ticket-rows.ts";
+import type { Memberships } from "../memberships.ts";
 import type { Room } from "../room.ts";
 import { DEFAULT_DETAILS } from "../room-resources.ts";
 import type { RoomStore } from "../room-store.ts";
@@ -22,7 +24,8 @@ export interface RemoteRoomsContext {
 	readonly clock: Clock;
 	readonly documents: Pick<DocumentRegistry, "call">;
 	readonly health: Pick<DocumentHealth, "of">;
-	readonly rights: Pick<DocumentRights, "isValid" | "isConnecting" | "isOwn">;
+	readonly memberships: Pick<Memberships, "leave">;
+	readonly rights: Pick<DocumentRights, "askWhetherRevoked" | "isValid" | "isConnecting" | "isOwn">;
 	readonly rows: TicketRows;
 	readonly store: RoomStore;
 }
@@ -60,7 +63,9 @@ export class RemoteRooms implements Worker {
 	 * @param owner Returns the owner's id for a new room.
 	 * @throws SensoctoError `ticket_over`, `not_connected`, `room_full`, and any error of `owner`
 	 */
-	open(ticket: RoomTicket, owner: () => Promise<string>): Promise<Room> {
+	async open(ticket: RoomTicket, owner: () => Promise<string>): Promise<Room> {
+		// Outside the queue, so that a slow home server delays no other join.
+		if (await this.#isRevokedAtHome(ticket)) throw new SensoctoError("ticket_over");
 		return this.#queue.run(() => this.#open(ticket, owner));
 	}
 
@@ -104,26 +109,46 @@ export class RemoteRooms implements Worker {
 	}
 
 	async #open(ticket: RoomTicket, owner: () => Promise<string>): Promise<Room> {
-		const { clock, health, rights, rows, store } = this.#context;
+		const { clock, rights, store } = this.#context;
 		const isOwn = rights.isOwn(ticket);
 		if (isOwn ? !rights.isValid(ticket) : isExpired(ticket, clock.now()))
 			throw new SensoctoError("ticket_over");
 		if (isOwn) return store.get(ticket.room_id);
 		if (!rights.isConnecting) throw new SensoctoError("not_connected");
-		for (const { roomId, ticket: text } of await rows.visiting({ docId: ticket.docs_namespace })) {
-			const known = readTicket(text);
-			// Compare the leaders too, because anyone can sign a ticket that contains this document's id.
-			if (known === undefined || leaderOf(known) !== leaderOf(ticket)) continue;
-			const isOlder = ticket.created_at < known.created_at;
-			if (isOlder && ticket.gossip_topic !== known.gossip_topic) throw new SensoctoError("ticket_over");
-			const room = store.get(roomId);
-			if (isBetter(ticket, known, clock.now())) await this.#visit(room, ticket);
-			else if (ticket.created_at <= known.created_at && health.of(roomId).state === "refused")
-				throw new SensoctoError("ticket_over");
-			return room;
-		}
+		const copy = await this.#copyFor(ticket);
+		if (copy !== undefined) return this.#rejoin(store.get(copy.roomId), copy.known, ticket);
 		const room = await store.make(await owner(), { ...DEFAULT_DETAILS, name: ticket.room_name.trim() });
 		await this.#visit(room, ticket);
+		return room;
+	}
+
+	/** Returns the local room for a ticket's document, with the ticket that it uses. */
+	async #copyFor(ticket: RoomTicket): Promise<{ roomId: string; known: RoomTicket } | undefined> {
+		for (const visit of await this.#context.rows.visiting({ docId: ticket.docs_namespace })) {
+			const known = readTicket(visit.ticket);
+			// Compare the leaders too, because anyone can sign a ticket that contains this document's id.
+			if (known !== undefined && leaderOf(known) === leaderOf(ticket)) return { roomId: visit.roomId, known };
+		}
+		return undefined;
+	}
+
+	/** Whether a ticket would open an existing copy, although its reachable home server has revoked it. */
+	async #isRevokedAtHome(ticket: RoomTicket): Promise<boolean> {
+		const { health, rights } = this.#context;
+		const copy = await this.#copyFor(ticket);
+		if (copy === undefined || health.of(copy.roomId).state === "away") return false;
+		return rights.askWhetherRevoked(ticket);
+	}
+
+	async #rejoin(room: Room, known: RoomTicket, ticket: RoomTicket): Promise<Room> {
+		const { clock, memberships } = this.#context;
+		if (ticket.gossip_topic !== known.gossip_topic) {
+			if (ticket.created_at < known.created_at) throw new SensoctoError("ticket_over");
+			// All earlier tickets are revoked, so their holders must not get the content that the new one brings.
+			for (const [id, role] of [...room.members])
+				if (hasOnlyTicket(id, room) && !isHostRole(role)) await memberships.leave(room, id);
+		}
+		if (isBetter(ticket, known, clock.now())) await this.#visit(room, ticket);
 		return room;
 	}
 

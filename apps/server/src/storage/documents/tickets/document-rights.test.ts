@@ -67,6 +67,7 @@ beforeEach(async () => {
 		retries: new Retries({ warn: () => {} }),
 		node: {
 			accept: () => () => {},
+			connect: async () => {},
 			identity: leader,
 			state: { kind: "up", id: leader.id, ticket: "", addresses: [] },
 		},

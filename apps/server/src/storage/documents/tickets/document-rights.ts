@@ -1,10 +1,14 @@
 import { createHash } from "node:crypto";
 import {
+	askOnce,
+	encodeTicket,
 	frame,
 	isExpired,
 	type Link,
+	leaderAddress,
 	leaderOf,
 	listenOnce,
+	MAX_PEER_LIST_LENGTH,
 	MAX_SHOWN_TICKETS,
 	type PeerList,
 	PROTOCOLS,
@@ -40,7 +44,7 @@ export interface DocumentRightsContext extends Pick<DocumentEndpointContext, "bu
 	readonly clock: Clock;
 	readonly log: Logger;
 	readonly retries: Pick<Retries, "run">;
-	readonly node: Pick<IrohConnectionManager, "accept" | "identity" | "state">;
+	readonly node: Pick<IrohConnectionManager, "accept" | "connect" | "identity" | "state">;
 	/** Returns the relay through which this node is reached when a direct connection is impossible. */
 	readonly relay: () => Promise<string | undefined>;
 	readonly issuers: Pick<TicketIssuers, "add" | "check" | "hasIssuer" | "isRevoked">;
@@ -210,6 +214,16 @@ export class DocumentRights implements Worker {
 		return this.#context.issuers.check(ticket);
 	}
 
+	/** Asks a ticket's home server whether it has revoked the ticket. Returns false if it does not respond. */
+	askWhetherRevoked(ticket: RoomTicket): Promise<boolean> {
+		const target = { peer: leaderAddress(ticket), protocol: PROTOCOLS.revocation };
+		const question = { ticket: encodeTicket(ticket), alone: true };
+		return askOnce(this.#context, target, question, MAX_PEER_LIST_LENGTH).then(
+			() => true,
+			() => false,
+		);
+	}
+
 	/** Returns the room id of a valid ticket of this server, otherwise undefined. */
 	opens(text: string): string | undefined {
 		return this.#read(text)?.room_id;
@@ -259,11 +273,15 @@ export class DocumentRights implements Worker {
 		return reachesSamples({ hasIssuer, lifetimeS: expires_at - created_at, rights }, admitsGuests);
 	}
 
-	/** Sends the list that revokes all peers to one that was not connected when its room's tickets were revoked. */
+	/**
+	 * Sends the list that revokes all peers to one that was not connected when its room's tickets were revoked. With
+	 * `alone`, the revocation of just this ticket gets an empty response.
+	 */
 	#answerRevocation(question: unknown, link: Link): void {
-		const text = isRecord(question) ? question.ticket : undefined;
+		const { alone, ticket: text } = isRecord(question) ? question : {};
 		const ticket = typeof text === "string" ? readTicket(text) : undefined;
 		if (ticket === undefined || !this.isOwn(ticket)) throw new Error("expected a ticket of this server");
+		if (alone === true && this.#context.issuers.isRevoked(ticket)) return link.write(frame(0));
 		const { gossip_topic, room_id } = ticket;
 		if (!this.#isLoaded || this.topicOf(room_id) === gossip_topic) throw new Error("not revoked");
 		const list = this.#signList({ gossip_topic, issued_at: 0, peers: [], roots: [] });
