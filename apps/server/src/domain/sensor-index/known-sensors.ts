@@ -25,7 +25,13 @@ export function registerStored(
 	const record = registry.register(sensor.sensorId, (order) => toRecord(sensor, order));
 	names?.apply(record);
 	if (record.sensor === null) record.lastSummary = toSummary(sensor);
+	recallInterruptions(record, sensor);
 	return record;
+}
+
+/** Adds a stored sensor's interrupted attributes to its record. */
+export function recallInterruptions(record: SensorRecord, { attributes }: StoredSensor): void {
+	for (const { attributeId, isInterrupted } of attributes) if (isInterrupted) record.interrupt(attributeId);
 }
 
 /** Returns the last known state of a stored sensor. */

@@ -129,6 +129,8 @@ export class SensorRecord {
 	wasShared = false;
 	/** Last known state, used while the sensor's processes are not running. */
 	lastSummary: LastSummary | null = null;
+	/** The attributes whose numbers were followed by a gap. They keep their types, although their last values are unknown. */
+	interrupted: Set<string> | undefined;
 	/** False while the sensor may have stored attributes that {@link lastSummary} lacks. */
 	isPastKnown = true;
 
@@ -167,5 +169,11 @@ export class SensorRecord {
 	get clockOffsetMs(): number | null {
 		for (const device of this.devices) if (device.clockOffset !== null) return device.clockOffset.offsetMs;
 		return this.leftOffsetMs ?? this.lastSummary?.clock_offset_ms ?? null;
+	}
+
+	/** Adds an attribute to {@link interrupted}. */
+	interrupt(attributeId: string): void {
+		this.interrupted ??= new Set();
+		this.interrupted.add(attributeId);
 	}
 }

@@ -9,6 +9,9 @@ const LATE_CHUNKS = 8;
 /** Number of empty hours that are skipped. An edit can leave the current hour and those at the ends of its range empty. */
 const EMPTY_HOURS = 4;
 
+/** Number of chunks that are searched for a number. It limits the work for a series that has only gaps. */
+const SEARCHED_CHUNKS = 256;
+
 /** A series and its newest hour that has had samples. */
 export interface NewestHour {
 	series_id: number;
@@ -39,6 +42,23 @@ export async function newestSamples(
 		if (open.length === 0 || skipped === EMPTY_HOURS) return newest;
 		open = await hoursBefore(kysely, open);
 	}
+}
+
+/** Returns the ids of the scalar series whose newest sample is a gap, but which have had a number. */
+export async function interruptedSeries(
+	kysely: Kysely<Schema>,
+	newest: readonly NewestSample[],
+): Promise<Set<number>> {
+	const gaps = newest.filter(({ numbers }) => numbers?.length === 1 && Number.isNaN(numbers[0]));
+	if (gaps.length === 0) return new Set();
+	const { rows } = await sql<{ id: number }>`
+		select s.id from unnest(${gaps.map(({ series_id }) => series_id)}::int[]) as s (id)
+		cross join lateral (
+			select from (select chunk from sensor_attribute_chunks chunk where series_id = s.id limit ${SEARCHED_CHUNKS}) c
+			cross join generate_series(1, chunk_samples(c.chunk)) as f
+			where chunk_number(c.chunk, f) <> 'NaN' limit 1
+		) found`.execute(kysely);
+	return new Set(rows.map(({ id }) => id));
 }
 
 /** Returns the previous hour of each series that has had samples. */

@@ -2,7 +2,7 @@ import { LIMITS } from "@sensocto/protocol";
 import { type Kysely, sql } from "kysely";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { Schema } from "../../infrastructure/database/schema.ts";
-import { type NewestHour, type NewestSample, newestSamples } from "./newest-samples.ts";
+import { interruptedSeries, type NewestHour, type NewestSample, newestSamples } from "./newest-samples.ts";
 import type { SignalSource } from "./removal/affected-series.ts";
 import type { Provenance } from "./tables.ts";
 import { storable } from "./write/describe-sensors.ts";
@@ -25,6 +25,8 @@ export interface StoredAttribute {
 	 * string is truncated, and any other large value is null.
 	 */
 	last: { timestamp: number; sample: unknown } | null;
+	/** Set if the newest sample is a gap after earlier numbers. */
+	isInterrupted?: true;
 }
 
 /** A sensor as stored. */
@@ -61,6 +63,7 @@ interface DescribedAttribute extends NewestHour {
 
 interface AttributeRow extends DescribedAttribute {
 	newest: NewestSample | undefined;
+	isInterrupted: boolean;
 }
 
 /** One page of sensors. `total` counts the matches of all pages. */
@@ -187,7 +190,12 @@ export class SensorStore {
 			where a.place <= ${LIMITS.attributesPerSensor}
 			order by a.sensor_id, a.created_at, a.series_id`.execute(kysely);
 		const newest = await newestSamples(kysely, rows);
-		return rows.map((row) => ({ ...row, newest: newest.get(row.series_id) }));
+		const interrupted = await interruptedSeries(kysely, [...newest.values()]);
+		return rows.map((row) => ({
+			...row,
+			newest: newest.get(row.series_id),
+			isInterrupted: interrupted.has(row.series_id),
+		}));
 	}
 }
 
@@ -230,6 +238,7 @@ function toAttribute(row: AttributeRow): StoredAttribute {
 		precision: row.value_kind === "jsonb" ? "json" : row.value_kind === "float4" ? 32 : 64,
 		stride: row.stride,
 		last: row.newest ? { timestamp: row.newest.at.getTime(), sample: sampleOf(row, row.newest) } : null,
+		...(row.isInterrupted && { isInterrupted: true }),
 	};
 }
 

@@ -80,6 +80,11 @@ describe("SensorStore", () => {
 		const notes = { ...base, attributeType: "structured", precision: "json", stride: 1 } as const;
 		sensor.series({ ...notes, attributeId: "story" }).append(t, "ö".repeat(250_000));
 		sensor.series({ ...notes, attributeId: "list" }).append(t, Array(5_000).fill("x"));
+		const level = { ...base, attributeType: "numeric", precision: 64, stride: 1 } as const;
+		const interrupted = sensor.series({ ...level, attributeId: "interrupted" });
+		interrupted.append(t, 1.5);
+		interrupted.append(t + 1, Number.NaN);
+		sensor.series({ ...level, attributeId: "gaps" }).append(t, Number.NaN);
 		sensor.online(t);
 		await pool.drain();
 		const [stored] = await store.loadRecent(10);
@@ -105,7 +110,12 @@ describe("SensorStore", () => {
 			silent: null,
 			story: { timestamp: t, sample: `${"ö".repeat(1_000)}…` },
 			list: { timestamp: t, sample: null },
+			interrupted: { timestamp: t + 1, sample: Number.NaN },
+			gaps: { timestamp: t, sample: Number.NaN },
 		});
+		expect(stored!.attributes.filter((each) => each.isInterrupted)).toMatchObject([
+			{ attributeId: "interrupted" },
+		]);
 		expect(stored!.attributes[0]).toMatchObject({ ...base, precision: 32, stride: 1 });
 		await store.closeOpenConnections();
 		const { rows } = await temporary.database.pool.query(

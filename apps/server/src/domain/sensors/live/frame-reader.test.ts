@@ -34,6 +34,21 @@ describe("a frame's measurements", () => {
 	});
 
 	it.each([
+		[4.5, "numeric"],
+		[null, "structured"],
+	])("change a type after gaps only if it has never had a value: %j", async (payload, type) => {
+		const last_value = { payload, timestamp: 0 };
+		const { record, send } = await sensor([
+			{ attribute_id: "soil", attribute_type: "numeric", unit: null, display_name: null, last_value },
+		]);
+		send("soil", "unavailable");
+		// The summary now has the gap, as after a disconnection.
+		last_value.payload = null;
+		send("soil", "blocked", "blocked");
+		expect(types(record)).toEqual({ soil: type });
+	});
+
+	it.each([
 		[{ x: 1 }, true, 0],
 		[{ x: 1 }, false, 2],
 		[1, true, 2],

@@ -102,7 +102,8 @@ const SETTLED = 2;
  * 1. An attribute has the type that its device registered. Otherwise it has the type that its id implies, if the first
  *    value fits that, or else the type of the first value. A later invalid value is rejected without affecting others.
  * 2. A numeric attribute with fewer than {@link SETTLED} values becomes structured when objects or arrays arrive.
- * 3. No input is dropped silently: it becomes a sample or a separate attribute, or is reported as rejected.
+ * 3. Neither a gap nor a restart makes an attribute that has had values accept another type.
+ * 4. No input is dropped silently: it becomes a sample or a separate attribute, or is reported as rejected.
  */
 export class FrameReader {
 	readonly samples: ReadSample[] = [];
@@ -112,6 +113,7 @@ export class FrameReader {
 	readonly #measurements: readonly Measurement[];
 	readonly #defaultsOf: DefaultsOf;
 	readonly #keepsTexts: boolean;
+	readonly #interrupted: ReadonlySet<string> | undefined;
 	readonly #targets = new Map<string, Target>();
 	/** The sum of the samples' `extraWork`, and the like for rejected values. */
 	#extraWork = 0;
@@ -122,7 +124,9 @@ export class FrameReader {
 		measurements: readonly Measurement[],
 		defaultsOf: DefaultsOf = () => undefined,
 		keepsTexts = false,
+		interrupted?: ReadonlySet<string>,
 	) {
+		this.#interrupted = interrupted;
 		this.#keepsTexts = keepsTexts;
 		this.#defaultsOf = defaultsOf;
 		this.#store = store;
@@ -317,6 +321,7 @@ export class FrameReader {
 	#changeType(target: Target, payload: unknown): boolean {
 		const { attribute, type } = target;
 		const values = target.values + (attribute === null ? 0 : valuesOf(attribute));
+		if (this.#hadValues(target, payload)) return false;
 		const isYoungNumber = (type === NUMERIC || type === OTHER_NUMBER) && values < SETTLED;
 		if (values > 0 && !(isYoungNumber && typeof payload === "object")) return false;
 		const next = values > 0 ? STRUCTURED : typeByValue(type, payload);
@@ -325,6 +330,17 @@ export class FrameReader {
 		for (const each of this.samples)
 			if (each.attributeId === target.id && isUnknown(each.sample)) each.sample = target.reader.unknown();
 		return true;
+	}
+
+	/** Whether an attribute has had values, even if memory has none. A device that has just declared it may send objects. */
+	#hadValues({ attribute, id, type }: Target, payload: unknown): boolean {
+		if (attribute?.ring.length === 0 && typeof payload === "object") return false;
+		const last = this.#past.find(
+			(each) => each.attribute_id === id && typeOfAttribute(each) === type,
+		)?.last_value;
+		const hasSamples = Boolean(last ?? attribute?.ring.length);
+		if (hasSamples && type.shape === "scalar" && this.#interrupted?.has(id)) return true;
+		return (last?.payload ?? null) !== null;
 	}
 
 	#change(target: Target, type: AttributeType, unit: string | null): void {

@@ -86,18 +86,27 @@ export class PendingFrame {
 	 * Reads the frame against a sensor's attributes. See {@link FrameReader}.
 	 *
 	 * @param past Attributes that the sensor had before its processes started.
+	 * @param interrupted Ids of the attributes whose numbers were followed by a gap.
 	 * @returns A rejection of the entire frame if the sensor would have too many attributes.
 	 */
 	*read(
 		store: AttributeStore,
 		past: PastAttributes,
 		defaultsOf?: DefaultsOf,
+		interrupted?: ReadonlySet<string>,
 	): Generator<void, SampleRefusal | null> {
 		for (const [index, value] of this.#values.entries()) {
 			const measurement = this.#validate(value, index);
 			if (this.#options.isLarge && typeof measurement?.payload !== "number") yield;
 		}
-		const reader = new FrameReader(store, past, this.#measurements, defaultsOf, this.#options.keepsTexts);
+		const reader = new FrameReader(
+			store,
+			past,
+			this.#measurements,
+			defaultsOf,
+			this.#options.keepsTexts,
+			interrupted,
+		);
 		yield* reader.read();
 		const count = store.size + reader.fresh;
 		if (count > LIMITS.attributesPerSensor) return { code: "too_many_attributes", details: { count } };

@@ -253,7 +253,7 @@ export class Sensor implements Worker {
 		const { clock = SERVER_CLOCK, isResolved, onCommit } = options;
 		const { history, watchers } = this.#context;
 		const past = this.#record.lastSummary?.attributes ?? [];
-		const tooMany = yield* frame.read(this.#store, past, this.signals.defaultsOf);
+		const tooMany = yield* frame.read(this.#store, past, this.signals.defaultsOf, this.#record.interrupted);
 		if (tooMany !== null) return tooMany;
 		const { registrations, samples } = frame;
 		const ids = registrations.map(({ metadata }) => metadata.attribute_id);

@@ -1,7 +1,7 @@
 import type { Scope } from "@sensocto/supervision";
 import type { Retries } from "../../../infrastructure/retries.ts";
 import type { SensorStore, StoredSensor } from "../../../storage/history/sensor-store.ts";
-import { toSummary, withStoredAttributes } from "../../sensor-index/known-sensors.ts";
+import { recallInterruptions, toSummary, withStoredAttributes } from "../../sensor-index/known-sensors.ts";
 import type { Registry } from "../../sensor-index/registry.ts";
 import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 
@@ -87,6 +87,7 @@ export class SensorRecall {
 		const record = this.#waiting.get(sensor.sensorId);
 		if (record === undefined || registry.lookup(sensor.sensorId) !== record) return;
 		record.lastSummary = withStoredAttributes(record.lastSummary, toSummary(sensor));
+		recallInterruptions(record, sensor);
 		record.lastSeenAt ??= sensor.lastSeenMs;
 		record.isStored = true;
 		recalled(record);
