@@ -1,5 +1,7 @@
 import { once } from "node:events";
+import { chmodSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { connect, createServer } from "node:net";
+import { tmpdir } from "node:os";
 import type { DashboardOverview } from "@sensocto/protocol";
 import { findProgram, freePort, type LaunchedService, launchMosquitto, waitUntil } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
@@ -126,6 +128,29 @@ it.skipIf(findProgram("mosquitto") === undefined)(
 	240_000,
 );
 
+it.skipIf(findProgram("mosquitto") === undefined).each([
+	["sensocto-live/+/+", /^sensocto-live\/tank\/level$/],
+	["homeassistant/sensocto/#", /\/tank\/level\/json$/],
+])("gives Home Assistant its states with an account that may write only %s", async (filter, stateTopic) => {
+	const folder = mkdtempSync(`${tmpdir()}/acl-`);
+	onTestFinished(() => rmSync(folder, { recursive: true }));
+	// Mosquitto reads the file after it has dropped its privileges.
+	chmodSync(folder, 0o755);
+	const account = `user sensocto\ntopic write ${filter}\ntopic write homeassistant/+/sensocto/+/config\n`;
+	writeFileSync(`${folder}/acl`, `topic readwrite #\n${account}`, { mode: 0o644 });
+	const broker = (await launchMosquitto(undefined, `acl_file ${folder}/acl`))!;
+	const reader = await MqttSubscriber.open(broker.url, ["#"]);
+	const url = broker.url.replace("//", "//sensocto:secret@");
+	const server = await TestServer.launch({ MQTT_BROKER_URL: url, MQTT_BROKER_PUBLISH: "tank" });
+	onTestFinished(async () => void (await Promise.all([reader.close(), server.stop(), broker.stop()])));
+	await server.request("/api/sensors/tank/data", { method: "POST", body: "level=7" });
+	const config = () => reader.messages.find(({ topic }) => topic.endsWith("/config"));
+	await expect.poll(config, WITHIN).toBeDefined();
+	const { state_topic } = JSON.parse(config()!.text);
+	expect(state_topic).toMatch(stateTopic);
+	await expect.poll(() => reader.values(state_topic), WITHIN).toContain(7);
+});
+
 describe.skipIf(findProgram("mosquitto") === undefined)(
 	"a broker that disconnects after a forbidden request",
 	() => {
@@ -148,6 +173,30 @@ describe.skipIf(findProgram("mosquitto") === undefined)(
 				async () => void (await Promise.all([device.close(), server.stop(), broker.stop(), guard.close()])),
 			);
 			await expect.poll(async () => (await server.history("tank", "level"))?.v, WITHIN).toEqual([7]);
+		});
+
+		it("gets states on the live topics if it speaks only MQTT 3.1.1 and forbids the others", async () => {
+			const broker = (await launchMosquitto())!;
+			const guard = createServer((outer) => {
+				const inner = connect(Number(new URL(broker.url).port), "127.0.0.1");
+				outer.on("data", (bytes) =>
+					bytes.includes("MQTT\x05") || bytes.includes("homeassistant/sensocto/")
+						? outer.destroy()
+						: inner.write(bytes),
+				);
+				outer.on("error", () => {}).on("close", () => inner.destroy());
+				inner.on("error", () => {}).pipe(outer);
+			});
+			await once(guard.listen(0, "127.0.0.1"), "listening");
+			const reader = await MqttSubscriber.open(broker.url, ["#"]);
+			const url = `mqtt://127.0.0.1:${guard.address().port}`;
+			const server = await TestServer.launch({ MQTT_BROKER_URL: url, MQTT_BROKER_PUBLISH: "tank" });
+			onTestFinished(
+				async () => void (await Promise.all([reader.close(), server.stop(), broker.stop(), guard.close()])),
+			);
+			await server.request("/api/sensors/tank/data", { method: "POST", body: "level=7" });
+			await expect.poll(() => reader.values("sensocto-live/tank/level"), WITHIN).toContain(7);
+			expect(reader.messages.some(({ text }) => text.includes('"sensocto-live/tank/level"'))).toBe(true);
 		});
 
 		it("gets states and values without the permission to retain them", async () => {

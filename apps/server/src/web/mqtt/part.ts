@@ -12,7 +12,7 @@ import type { DevicesPart } from "../devices/part.ts";
 import type { LiveValuesPart } from "../live-values/part.ts";
 import type { PayloadsPart } from "../payloads/part.ts";
 import { BrokerClient } from "./broker/broker-client.ts";
-import { installationId } from "./broker/installation-id.ts";
+import { installationIds } from "./broker/installation-id.ts";
 import { MqttServer } from "./mqtt-server.ts";
 
 interface Dependencies {
@@ -82,7 +82,8 @@ export function mqttPart(
 		new BrokerClient({
 			...shared,
 			url: url!,
-			installationId: () => installationId(database.ref),
+			installationIds: () =>
+				installationIds(database.ref, settings.DATABASE_URL === undefined ? config.dataDir : ""),
 			onDeleted: (listener) => sensorIndex.sources.onDeleted(listener),
 			filters: settings.MQTT_BROKER_TOPICS,
 			published: settings.MQTT_BROKER_PUBLISH,

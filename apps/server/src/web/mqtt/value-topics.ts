@@ -1,6 +1,9 @@
 import type { Selector } from "../live-values/live-values.ts";
 import { isValidFilter } from "./topic-filter.ts";
 
+/** The root of the values that are published to a broker. It differs from that of incoming values, so that no server reads them as new samples. */
+export const LIVE_ROOT = "sensocto-live";
+
 /** Characters that a topic level cannot contain or that brokers reject, and a `%` that would be read as an escape. */
 const ESCAPED = /[/+#\p{Cc}\p{Noncharacter_Code_Point}]|%(?=[\dA-F]{2})/gu;
 

@@ -1,9 +1,11 @@
-import { randomBytes } from "node:crypto";
 import { backoffMs } from "@sensocto/protocol";
 import type { Release, Scope, Worker } from "@sensocto/supervision";
 import type { Identity } from "../../../policy/identity.ts";
 import { BrokerSession, type BrokerSessionContext } from "./broker-session.ts";
-import type { AnnouncedSensors } from "./retained-states.ts";
+import { connectToBroker, reasonOf } from "./connect-to-broker.ts";
+import type { InstallationIds } from "./installation-id.ts";
+import { isForbidden } from "./is-forbidden.ts";
+import { type AnnouncedSensors, stateRoot } from "./retained-states.ts";
 
 const RECONNECT = { firstMs: 1_000, maxMs: 30_000 };
 
@@ -23,7 +25,7 @@ export interface BrokerClientContext extends BrokerSessionContext {
 	readonly url: string;
 	/** Returns the identity with which the connection feeds and reads sensors, or null if its token is invalid. */
 	identify(): Promise<Identity | null>;
-	installationId(): Promise<string>;
+	installationIds(): Promise<InstallationIds>;
 	onDeleted(listener: () => void): Release;
 	/** Calls `end` when the token becomes invalid. Returns a function that stops watching. */
 	whileValid(who: Identity, end: () => void): Release;
@@ -40,7 +42,7 @@ export interface BrokerClientContext extends BrokerSessionContext {
 export class BrokerClient implements Worker {
 	readonly #context: BrokerClientContext;
 	readonly #announced: AnnouncedSensors = new Map();
-	#installation: string | undefined;
+	#ids: InstallationIds | undefined;
 	#session: BrokerSession | undefined;
 	#retries = 0;
 	#unconfirmed = 0;
@@ -80,26 +82,29 @@ export class BrokerClient implements Worker {
 		scope.after(backoffMs(RECONNECT, this.#retries++), () => this.#attempt(scope));
 	}
 
+	/** An account that was set up before 1.6 may write only the announcements and the live values. */
+	async #areStatesForbidden({ installation }: InstallationIds, scope: Scope): Promise<boolean> {
+		const { discoveryPrefix, log, published, url } = this.#context;
+		if (discoveryPrefix === null || published.length === 0) return false;
+		const root = stateRoot(discoveryPrefix, installation);
+		if (!(await isForbidden(url, `${root}/-/-/json`, scope))) return false;
+		log.warn(
+			{ filter: `${root}/#` },
+			"the MQTT broker forbids the topics of retained states; announcing the live topics instead",
+		);
+		return true;
+	}
+
 	/** Runs one connection. Resolves with the reason for its end. */
 	async #connect(scope: Scope): Promise<string> {
-		const { identify, log, whileValid } = this.#context;
-		// Imported lazily, so that only servers with a broker load it.
-		const { connect } = await import("mqtt");
+		const { identify, log, url, whileValid } = this.#context;
 		const identity = await identify();
 		if (identity === null) return INVALID_TOKEN;
-		this.#installation ??= await this.#context.installationId();
-		const lasting = { announced: this.#announced, installation: this.#installation };
+		this.#ids ??= await this.#context.installationIds();
+		const lasting = { announced: this.#announced, ...this.#ids };
+		const usesLiveTopics = await this.#areStatesForbidden(this.#ids, scope);
 		if (scope.signal.aborted) return "";
-		// The library would split a password at a colon.
-		const url = new URL(this.#context.url);
-		const [username, password] = [decodeURIComponent(url.username), decodeURIComponent(url.password)];
-		const client = connect(`${url.protocol}//${url.host}${url.pathname}${url.search}`, {
-			...(username + password !== "" && { username }),
-			...(password !== "" && { password }),
-			clientId: `sensocto${randomBytes(7).toString("hex")}`,
-			reconnectPeriod: 0,
-			queueQoSZero: false,
-		});
+		const client = await connectToBroker(url);
 		const { promise: ended, resolve } = Promise.withResolvers<string>();
 		let session: BrokerSession | undefined;
 		const end = (reason: string): void => {
@@ -111,20 +116,26 @@ export class BrokerClient implements Worker {
 			log.error({ err: error }, "the connection to the MQTT broker failed");
 			end("an internal error");
 		};
-		client.on("error", (error) => end(error.message || String((error as NodeJS.ErrnoException).code)));
+		client.on("error", (error) => end(reasonOf(error)));
 		client.once("close", () => end("the connection was closed"));
 		client.once("connect", () => {
 			const retains = this.#unconfirmed < MAX_UNCONFIRMED;
 			if (!retains) log.warn("the MQTT broker seems to forbid retained states; continuing without them");
 			try {
-				this.#session = session = new BrokerSession(this.#context, client, identity, lasting, retains);
+				this.#session = session = new BrokerSession(
+					this.#context,
+					client,
+					identity,
+					{ ...lasting, usesLiveTopics },
+					retains && !usesLiveTopics,
+				);
 				session.start();
 			} catch (error) {
 				return fail(error);
 			}
 			this.#retries = 0;
 			this.#lastProblem = undefined;
-			log.info({ broker: url.host }, "connected to the MQTT broker");
+			log.info({ broker: new URL(url).host }, "connected to the MQTT broker");
 		});
 		client.handleMessage = (packet, done) =>
 			void Promise.resolve(session?.receive(packet))

@@ -4,17 +4,14 @@ import { VIEWER_BACKLOG_BYTES } from "../../../domain/delivery/topics/delivery-c
 import type { SensorRecord } from "../../../domain/sensor-index/sensor-record.ts";
 import type { LiveBatch, LiveValues, Selector, Subscriber } from "../../live-values/live-values.ts";
 import { matchesFilter } from "../topic-filter.ts";
-import { publishBytes, selectorOf, valueTopic } from "../value-topics.ts";
+import { LIVE_ROOT, publishBytes, selectorOf, valueTopic } from "../value-topics.ts";
 import { DISCOVERY_NODE } from "./discovery.ts";
 import { RetainedStates, type RetainedStatesContext } from "./retained-states.ts";
-
-/** Differs from the root of incoming values, so that no server reads published values as new samples. */
-const ROOT = "sensocto-live";
 
 /** Dependencies and settings of {@link BrokerPublisher}. */
 export interface BrokerPublisherContext
 	extends Omit<Subscriber, "receive">,
-		Pick<RetainedStatesContext, "announced" | "installation" | "retain"> {
+		Pick<RetainedStatesContext, "announced" | "installation" | "instance" | "retain" | "usesLiveTopics"> {
 	readonly clock: Clock;
 	/** Entries of the form `sensor` or `sensor/attribute`. */
 	readonly published: readonly string[];
@@ -35,13 +32,19 @@ export class BrokerPublisher {
 	constructor(context: BrokerPublisherContext) {
 		this.#context = context;
 		this.#selectors = context.published.map((entry) => {
-			const selector = selectorOf(ROOT, `${ROOT}/${entry}${/[/#]/.test(entry) ? "" : "/+"}`)!;
+			const selector = selectorOf(LIVE_ROOT, `${LIVE_ROOT}/${entry}${/[/#]/.test(entry) ? "" : "/+"}`)!;
 			// The broker's own devices are already known to its other clients.
 			return { ...selector, skipsOwn: selector.sensorId === undefined };
 		});
 		this.#values = context.liveValues({ ...context, receive: (batches) => this.#receive(batches) });
 		const prefix = context.discoveryPrefix;
-		if (prefix !== null) this.states = new RetainedStates({ ...context, prefix, values: this.#values });
+		if (prefix !== null)
+			this.states = new RetainedStates({
+				...context,
+				prefix,
+				values: this.#values,
+				ownsUnmarked: context.published.length > 0,
+			});
 	}
 
 	/** Starts publishing. Returns false if the selection has too many attributes. */
@@ -71,7 +74,7 @@ export class BrokerPublisher {
 	#receive(batches: readonly LiveBatch[]): number {
 		let bytes = 0;
 		for (const batch of batches) {
-			const topic = valueTopic(ROOT, batch.sensorId, batch.attributeId);
+			const topic = valueTopic(LIVE_ROOT, batch.sensorId, batch.attributeId);
 			// The broker's clients could not distinguish an old value from a new one.
 			if (batch.isPast) continue;
 			for (const sample of batch.samples) {
@@ -94,7 +97,7 @@ function isCurrent({ identity, lastSeenAt, status }: SensorRecord, now: number):
 
 /** Whether a topic is one that a Sensocto server publishes to brokers. */
 export function isPublishedTopic(topic: string): boolean {
-	return matchesFilter(`${ROOT}/#`, topic) || OWN_DISCOVERY.test(topic) || OWN_STATE.test(topic);
+	return matchesFilter(`${LIVE_ROOT}/#`, topic) || OWN_DISCOVERY.test(topic) || OWN_STATE.test(topic);
 }
 
 const OWN_STATE = new RegExp(`/${DISCOVERY_NODE}/[\\da-f]{8}/[^/]+/[^/]+/json$`);

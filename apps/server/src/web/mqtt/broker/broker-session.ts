@@ -39,7 +39,7 @@ export class BrokerSession {
 		context: BrokerSessionContext,
 		client: MqttClient,
 		identity: Identity,
-		lasting: Pick<BrokerPublisherContext, "announced" | "installation">,
+		states: Pick<BrokerPublisherContext, "announced" | "installation" | "instance" | "usesLiveTopics">,
 		retains: boolean,
 	) {
 		this.#retains = retains;
@@ -48,7 +48,7 @@ export class BrokerSession {
 		this.#publisher = new BrokerPublisher({
 			...context,
 			identity,
-			...lasting,
+			...states,
 			bufferedBytes: () => client.stream.writableLength,
 			publish: (topic, payload) => client.publish(topic, payload),
 			retain: (topic, payload) => client.publish(topic, payload, { retain: retains }),

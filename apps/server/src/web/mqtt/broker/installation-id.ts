@@ -2,9 +2,22 @@ import { hash } from "node:crypto";
 import { sql } from "kysely";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 
-/** Returns eight hexadecimal digits that all nodes of a server share. They follow from the time of its first migration. */
-export async function installationId(database: DatabaseRef): Promise<string> {
-	const query = sql<{ timestamp: string }>`select timestamp from kysely_migration order by name limit 1`;
-	const { rows } = await query.execute(database.get().kysely);
-	return hash("sha256", rows[0]!.timestamp).slice(0, 8);
+/** The ids that all nodes of a server share. Each has eight hexadecimal digits. */
+export interface InstallationIds {
+	/** Follows from the time of the first migration, so a copy of the server has the same. */
+	readonly installation: string;
+	/** Differs in a backup that is restored elsewhere, and in a copy of the data folder. */
+	readonly instance: string;
 }
+
+/** @param folder the data folder if it contains the database, or else empty */
+export async function installationIds(database: DatabaseRef, folder: string): Promise<InstallationIds> {
+	const { rows } = await sql<{ timestamp: string; id: string }>`
+		select timestamp, id from kysely_migration, store_identity order by name limit 1`.execute(
+		database.get().kysely,
+	);
+	const { id, timestamp } = rows[0]!;
+	return { installation: shortHash(timestamp), instance: shortHash(`${id} ${folder}`) };
+}
+
+const shortHash = (text: string): string => hash("sha256", text).slice(0, 8);

@@ -21,8 +21,9 @@ function rig() {
 		sent.push(JSON.parse(payload));
 	}
 	let states: RetainedStates;
-	function connect(announced = new Map(), installation = "0123abcd") {
-		states = new RetainedStates({ clock, announced, installation, retain, values, prefix: "ha" });
+	function connect(announced = new Map(), options = {}) {
+		const ids = { installation: "0123abcd", instance: "original", ownsUnmarked: true };
+		states = new RetainedStates({ clock, announced, retain, values, prefix: "ha", ...ids, ...options });
 		for (const message of broker) states.adopt(...message);
 		return announced;
 	}
@@ -85,15 +86,42 @@ it("publishes each state of one delivery", () => {
 	expect(sent.flatMap(({ value }) => value ?? [])).toEqual([false, true, false]);
 });
 
-it("clears the messages of an earlier run, but not those of another server", async () => {
+it.each([{ installation: "ffffffff" }, { instance: "copy" }])(
+	"clears the messages of an earlier run, but not as the server %j",
+	async (other) => {
+		const { broker, connect, deliver, shownAfter, values } = rig();
+		connect();
+		deliver([0, 1]);
+		values.lastValues = () => undefined;
+		connect(new Map(), other);
+		await shownAfter(0);
+		expect(broker.size).toBe(2);
+		connect();
+		await shownAfter(0);
+		expect(broker.size).toBe(0);
+	},
+);
+
+it.each([
+	[true, 0],
+	[false, 2],
+])("clears the messages of 1.6 only if it publishes something: %s", async (ownsUnmarked, size) => {
 	const { broker, connect, deliver, shownAfter, values } = rig();
-	connect();
+	connect(new Map(), { instance: undefined });
 	deliver([0, 1]);
 	values.lastValues = () => undefined;
-	connect(new Map(), "ffffffff");
+	connect(new Map(), { ownsUnmarked });
 	await shownAfter(0);
-	expect(broker.size).toBe(2);
-	connect();
-	await shownAfter(0);
-	expect(broker.size).toBe(0);
+	expect(broker.size).toBe(size);
+});
+
+it("repeats the state on its live topic once, after Home Assistant has had time to subscribe", async () => {
+	const { connect, deliver, sent, shownAfter } = rig();
+	connect(new Map(), { usesLiveTopics: true });
+	deliver([0, 7]);
+	await shownAfter(1_000);
+	expect(sent).toMatchObject([{ state_topic: "sensocto-live/a%2Fb/temp" }]);
+	await shownAfter(1_000);
+	await shownAfter(5_000);
+	expect(sent.slice(1)).toMatchObject([{ value: 7 }]);
 });

@@ -4,19 +4,29 @@ import { getOrInsert } from "../../../infrastructure/get-or-insert.ts";
 import type { LiveSample } from "../../live-values/live-sample.ts";
 import type { LastValue, LiveBatch, LiveValues } from "../../live-values/live-values.ts";
 import { parseValue } from "../../payloads/parse-text.ts";
-import { selectorOf, valueTopic } from "../value-topics.ts";
+import { LIVE_ROOT, selectorOf, valueTopic } from "../value-topics.ts";
 import { DISCOVERY_NODE, discoveriesOf, expiryOf, isTooFast } from "./discovery.ts";
+import type { InstallationIds } from "./installation-id.ts";
 import { PresentState } from "./present-state.ts";
+
+/** Time that Home Assistant gets to subscribe to the live topic of an announced entity, in ms. */
+const SUBSCRIBE_MS = 2_000;
+
+/** Returns the topic below which an installation's states are retained. */
+export const stateRoot = (prefix: string, installation: string): string =>
+	`${prefix}/${DISCOVERY_NODE}/${installation}`;
 
 /** The signals of each announced sensor. They outlive the connection, because a silent signal cannot show its pace again. */
 export type AnnouncedSensors = Map<string, Map<string, PresentState>>;
 
 /** Dependencies and settings of {@link RetainedStates}. */
-export interface RetainedStatesContext {
+export interface RetainedStatesContext extends InstallationIds {
 	readonly clock: Pick<Clock, "now">;
 	readonly prefix: string;
-	/** Distinguishes this server's messages from those of other Sensocto servers on the same broker. */
-	readonly installation: string;
+	/** Whether the announcements of 1.6, which name no instance, count as this server's. */
+	readonly ownsUnmarked: boolean;
+	/** Whether the announcements refer to the topics of live values, because the broker forbids those of states. */
+	readonly usesLiveTopics: boolean;
 	readonly announced: AnnouncedSensors;
 	readonly values: Pick<LiveValues, "lastValues" | "readHistory">;
 	/** Publishes a retained message. An empty one clears its topic. */
@@ -31,6 +41,10 @@ interface Retained {
 	source?: string;
 	/** Device time of the state in ms. */
 	stateMs?: number;
+	/** Whether this instance has announced the signal. Otherwise the messages may be those of its original or of a copy. */
+	isOwn?: boolean;
+	/** The time in ms at which the state is due on the live topic, because an announcement has preceded it. */
+	repeatAt?: number;
 }
 
 /**
@@ -49,7 +63,7 @@ export class RetainedStates {
 
 	constructor(context: RetainedStatesContext) {
 		this.#context = context;
-		this.#root = `${context.prefix}/${DISCOVERY_NODE}/${context.installation}`;
+		this.#root = stateRoot(context.prefix, context.installation);
 		this.filters = [`${this.#root}/#`, `${context.prefix}/+/${DISCOVERY_NODE}/+/config`];
 	}
 
@@ -76,6 +90,10 @@ export class RetainedStates {
 		if (retained.messages.has(topic)) return;
 		retained.messages.set(topic, payload);
 		delete retained.source;
+		if (topic === stateTopic) return;
+		const { instance, ownsUnmarked } = this.#context;
+		const mark = Object(config).sensocto_instance;
+		retained.isOwn ||= mark === undefined ? ownsUnmarked : mark === instance;
 	}
 
 	/** Updates every announced sensor, and these further ones. */
@@ -101,8 +119,9 @@ export class RetainedStates {
 	repeat(): void {
 		this.updateAll();
 		for (const signals of this.#retained.values())
-			for (const { messages } of signals.values())
-				for (const [topic, payload] of messages) this.#context.retain(topic, payload);
+			for (const retained of signals.values())
+				for (const [topic, payload] of retained.isOwn ? retained.messages : [])
+					this.#send(retained, topic, payload);
 	}
 
 	/** Clears every message. */
@@ -112,7 +131,7 @@ export class RetainedStates {
 	}
 
 	#updateSignal(signal: LastValue, delivered: readonly LiveSample[]): void {
-		const { clock, prefix, values } = this.#context;
+		const { clock, instance, prefix, usesLiveTopics, values } = this.#context;
 		const { attributeId, attributeName, sensorId, sensorName } = signal;
 		const state = this.#stateOf(signal);
 		const retained = this.#retainedOf(sensorId, attributeId);
@@ -120,13 +139,21 @@ export class RetainedStates {
 		if (present === "pending") return;
 		const expiry = expiryOf(state.pace);
 		const source = JSON.stringify([present, expiry, attributeName, sensorName]);
+		const liveTopic = valueTopic(LIVE_ROOT, sensorId, attributeId);
+		if (retained.repeatAt !== undefined && retained.repeatAt <= clock.now()) {
+			delete retained.repeatAt;
+			if (present !== "none") this.#context.retain(liveTopic, JSON.stringify(present));
+		}
 		if (source === retained.source) return;
 		retained.source = source;
+		retained.isOwn = true;
 
 		// The last level keeps a signal named `config` from looking like an announcement.
-		const stateTopic = `${valueTopic(this.#root, sensorId, attributeId)}/json`;
+		const stateTopic = usesLiveTopics ? liveTopic : `${valueTopic(this.#root, sensorId, attributeId)}/json`;
 		const discoveries = discoveriesOf(prefix, stateTopic, signal, expiry, state.decline.isDetected);
-		for (const { config, topic } of discoveries) this.#set(retained, topic, JSON.stringify(config));
+		for (const { config, topic } of discoveries)
+			this.#set(retained, topic, JSON.stringify({ ...config, sensocto_instance: instance }));
+		if (usesLiveTopics) return;
 		const hasEntity = [...retained.messages.keys()].some((topic) => topic !== stateTopic);
 		if (present === "none" || !hasEntity) return this.#set(retained, stateTopic, "");
 
@@ -139,15 +166,24 @@ export class RetainedStates {
 		retained.stateMs = present.timestamp;
 	}
 
-	#set({ messages }: Retained, topic: string, payload: string): void {
-		if (payload !== (messages.get(topic) ?? "")) this.#context.retain(topic, payload);
+	#send(retained: Retained, topic: string, payload: string): void {
+		const { clock, retain, usesLiveTopics } = this.#context;
+		retain(topic, payload);
+		if (usesLiveTopics) retained.repeatAt = clock.now() + SUBSCRIBE_MS;
+	}
+
+	#set(retained: Retained, topic: string, payload: string): void {
+		const { messages } = retained;
+		if (payload !== (messages.get(topic) ?? "")) this.#send(retained, topic, payload);
 		if (payload === "") messages.delete(topic);
 		else messages.set(topic, payload);
 	}
 
 	#clear(sensorId: string, attributeId: string): void {
 		const signals = this.#retained.get(sensorId)!;
-		for (const topic of signals.get(attributeId)!.messages.keys()) this.#context.retain(topic, "");
+		const { isOwn, messages } = signals.get(attributeId)!;
+		if (!isOwn) return;
+		for (const topic of messages.keys()) this.#context.retain(topic, "");
 		signals.delete(attributeId);
 		if (signals.size === 0) this.#retained.delete(sensorId);
 		this.#context.announced.get(sensorId)?.delete(attributeId);
