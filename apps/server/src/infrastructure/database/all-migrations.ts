@@ -115,6 +115,7 @@ import { groupedWebhooksMigration } from "./migrations/0580-grouped-webhooks.ts"
 import { courseHistoryMigration } from "./migrations/0581-course-history.ts";
 import { signalSourcesMigration } from "./migrations/0590-signal-sources.ts";
 import { upgradeGateOf17Migration } from "./migrations/0600-upgrade-gate.ts";
+import { sharedSignalsMigration } from "./migrations/0610-shared-signals.ts";
 import { derivedSourcesMigration } from "./migrations/0645-derived-sources.ts";
 
 /** Migrations by name. */
@@ -246,5 +247,6 @@ export const MIGRATIONS: Migrations = {
 	"0581-course-history": { ...courseHistoryMigration, isCompatible: true },
 	"0590-signal-sources": { ...signalSourcesMigration, isCompatible: true },
 	"0600-upgrade-gate": { ...upgradeGateOf17Migration, isCompatible: true },
+	"0610-shared-signals": { ...sharedSignalsMigration, isCompatible: true },
 	"0645-derived-sources": { ...derivedSourcesMigration, isCompatible: true },
 };

@@ -1,5 +1,6 @@
-import type { Readings } from "@sensocto/formats/messages";
-import { LIMITS, readAttributeName } from "@sensocto/protocol";
+import { hash } from "node:crypto";
+import type { KnownAttribute, Readings } from "@sensocto/formats/messages";
+import { isMissing, LIMITS, phrase, readAttributeName, ValueReader } from "@sensocto/protocol";
 import { ESPHOME_STATE } from "./device-topics.ts";
 import type { Announced } from "./publication.ts";
 
@@ -13,35 +14,88 @@ const HOUSE = /(?:^|\/)(?:home[-_]?assistant|hass|ha)$|state[-_]?stream/i;
 const OTHER_DOMAIN =
 	/^(?:input_\w+|alarm_control_panel|climate|counter|device_tracker|humidifier|media_player|person|sun|timer|vacuum|water_heater|weather|zone)$/;
 
-/** An entity that has a sensor of its own, whose id is the topic without `/state`. */
-export interface SeparateEntity {
+/**
+ * The entity of a state topic. It feeds a signal of a common sensor, or else a sensor of its own.
+ *
+ * Invariant: no message moves an entity away from a signal that it has fed. If it has both signals, it feeds both.
+ */
+export interface StateEntity {
+	readonly topic: string;
 	readonly base: string;
-	/** The domain and the name, separated by a slash. */
+	/** The domain and the name, separated by a slash. They follow the base in the id of the entity's own sensor. */
 	readonly path: string;
 	readonly name: string;
+	/** Whether the domain is one of ESPHome's. */
+	readonly isEsphome: boolean;
+	readonly commonId: string;
+	/** The signal with the entity's name in the common sensor. */
+	readonly common: KnownAttribute | undefined;
+	readonly hasOwnSensor: boolean;
+}
+
+/** The sensors that get a value of an entity. */
+export type Destination = "common" | "own" | "both";
+
+/** Returns the entity of a state topic, or undefined for any other topic. */
+export function entityOf(topic: string, message: Readings, announced: Announced): StateEntity | undefined {
+	const [, base, domain = "", name = ""] = ENTITY_STATE.exec(topic) ?? [];
+	if (base === undefined) return undefined;
+	const isEsphome = ESPHOME_STATE.test(topic);
+	const isStreamed = HOUSE.test(base) || OTHER_DOMAIN.test(domain);
+	if (!isEsphome && (!isStreamed || announced.on(topic).length > 0)) return undefined;
+	const path = `${domain}/${name}`;
+	const commonId = isEsphome ? base : `${base}/${domain}`;
+	const common = message.known(commonId, name);
+	const hasOwnSensor = message.known(`${base}/${path}`, name) !== undefined;
+	return { topic, base, path, name, isEsphome, commonId, common, hasOwnSensor };
 }
 
 /**
- * Returns the entity of a topic if it needs a sensor of its own: its domain is not one of ESPHome's, its device is full, or
- * another entity feeds the signal with its name. Every other entity remains a signal of its device.
+ * Returns the destination of a value in one of ESPHome's domains. A signal belongs to the topic that has created it. If it
+ * is older than its reservation, any topic may have fed it, so it accepts every value that fits.
+ *
+ * @param value undefined for an announcement
  */
-export function separateEntity(
-	topic: string,
+export function destinationOf(
+	entity: StateEntity,
+	value: unknown,
 	message: Readings,
 	announced: Announced,
-): SeparateEntity | undefined {
-	const [, base, domain = "", name = ""] = ENTITY_STATE.exec(topic) ?? [];
-	if (base === undefined) return undefined;
-	const entity = { base, name, path: `${domain}/${name}` };
-	const isAnnounced = announced.on(topic).length > 0;
-	if (!ESPHOME_STATE.test(topic))
-		return !isAnnounced && (HOUSE.test(base) || OTHER_DOMAIN.test(domain)) ? entity : undefined;
-	if (message.known(`${base}/${entity.path}`, name) !== undefined) return entity;
-	if (message.known(base, name) === undefined) {
-		const { recipe, signalCount = 0 } = message.setupOf(base);
-		const columns = Object.keys(recipe.columns ?? {});
-		const isFull = Math.max(columns.length, signalCount) >= LIMITS.attributesPerSensor;
-		if (isFull && !recipe.columns?.[name]?.skip) return entity;
+): Destination {
+	const { common, commonId, hasOwnSensor, name, topic } = entity;
+	const attributeId = readAttributeName(name)?.id ?? name;
+	const source = hash("sha256", topic);
+	const reservation = announced.reservation(commonId, attributeId);
+	const hasRival = reservation !== undefined && reservation.source !== source;
+	if (common === undefined) {
+		if (hasOwnSensor || hasRival || isFull(entity, message)) return "own";
+		announced.reserve(commonId, attributeId, { source, isShared: false });
+		return "common";
 	}
-	return announced.claim(base, readAttributeName(name)?.id ?? name, topic) ? undefined : entity;
+	const isShared = reservation?.isShared ?? !hasOwnSensor;
+	if (!isShared) return hasOwnSensor || hasRival ? "own" : "common";
+	if (value === undefined || isMissing(value)) return hasOwnSensor ? "own" : "common";
+	if (!fits(value, common)) return hasOwnSensor || hasRival ? "own" : "common";
+	announced.reserve(commonId, attributeId, { source, isShared });
+	if (hasOwnSensor) return "both";
+	if (hasRival)
+		message.sensor(commonId).misfit(name, phrase`"${name}" is fed by several topics, including ${topic}.`);
+	return "common";
+}
+
+/** Reports an entity that feeds both of its sensors to their owner. */
+export function reportBoth({ base, commonId, name, path }: StateEntity, message: Readings): void {
+	const ownId = `${base}/${path}`;
+	const problem = phrase`"${name}" is stored in both ${commonId} and ${ownId}, because an earlier version has split it. To store it once, delete the second sensor.`;
+	for (const id of [commonId, ownId]) message.sensor(id).misfit(name, problem);
+}
+
+function fits(value: unknown, { type, unit }: KnownAttribute): boolean {
+	return new ValueReader(type, unit).sample(value) !== undefined;
+}
+
+function isFull({ commonId, name }: StateEntity, message: Readings): boolean {
+	const { recipe, signalCount = 0 } = message.setupOf(commonId);
+	const count = Math.max(Object.keys(recipe.columns ?? {}).length, signalCount);
+	return count >= LIMITS.attributesPerSensor && !recipe.columns?.[name]?.skip;
 }

@@ -24,7 +24,8 @@ function read(
 		{
 			on: (name) => announcements.on(null, name),
 			set: (name, entities) => announcements.set(null, name, entities),
-			claim: (...claim) => announcements.claim(null, ...claim),
+			reservation: (...signal) => announcements.reservation(null, ...signal),
+			reserve: (...reserved) => announcements.reserve(null, ...reserved),
 			held: (name) => announcements.held(null, name, NOW),
 			hold: (name, text) => announcements.hold(null, name, text, NOW),
 		},

@@ -16,21 +16,25 @@ import {
 	vendorOf,
 } from "@sensocto/formats/messages";
 import {
+	describeReceived,
+	isMissing,
 	isRecord,
 	type JsonPath,
 	type JsonRecord,
 	LIMITS,
 	payloadProblem,
+	phrase,
 	SensoctoError,
 	valueAt,
 } from "@sensocto/protocol";
 import { unstorableText } from "../../infrastructure/database/storable-json.ts";
+import type { Reservation } from "../payloads/announcements.ts";
 import { DISCOVERY_TOPIC, type Entity, readDiscovery, withPlainStates } from "../payloads/discovery.ts";
 import { isLineProtocol, readLineProtocol } from "../payloads/line-protocol.ts";
 import { parseValue } from "../payloads/parse-text.ts";
 import { readPayload } from "../payloads/read-payload.ts";
 import { DEVICE_TOPICS, type DeviceTopic, ESPHOME_STATE } from "./device-topics.ts";
-import { type SeparateEntity, separateEntity } from "./entity-topics.ts";
+import { destinationOf, entityOf, reportBoth, type StateEntity } from "./entity-topics.ts";
 
 /** What an MQTT message says besides its readings. */
 export interface Publication {
@@ -46,7 +50,8 @@ export interface Publication {
 export interface Announced {
 	on(topic: string): readonly Entity[];
 	set(configTopic: string, entities: readonly Entity[]): boolean;
-	claim(sensorId: string, attributeId: string, topic: string): boolean;
+	reservation(sensorId: string, attributeId: string): Reservation | undefined;
+	reserve(sensorId: string, attributeId: string, reservation: Reservation): void;
 	held(topic: string): string | undefined;
 	hold(topic: string, text: string): void;
 }
@@ -83,14 +88,19 @@ export function readPublication(
 	const entities = announced.on(topic);
 	const states = entities.filter(({ stateTopic }) => stateTopic === topic);
 	const plain = withPlainStates(value, normalised(states, message));
-	const entity = typeof value === "object" ? undefined : separateEntity(topic, message, announced);
-	if (entity !== undefined && ESPHOME_STATE.test(topic)) return readEntity(entity, plain, message, entities);
+	const entity = isRecord(value) || Array.isArray(value) ? undefined : entityOf(topic, message, announced);
+	if (entity?.isEsphome) {
+		const destination = destinationOf(entity, plain, message, announced);
+		if (destination !== "common") readEntity(entity, plain, message, entities);
+		if (destination === "both") reportBoth(entity, message);
+		if (destination === "own") return {};
+	}
 	const publication =
 		readAvailability(topic, value, entities) ??
 		readDeviceTopic(topic, plain, message, entities) ??
 		readAnnounced(states, plain, message) ??
 		readTelegraf(topic, text, message) ??
-		(entity && readOtherEntity(entity, topic, text, message)) ??
+		(entity && readOtherEntity(entity, text, message)) ??
 		readSelfDescribing(topic, text, value, message, isRetained);
 	if (publication === undefined || message.isGuessed) announced.hold(topic, text);
 	if (publication !== undefined) return publication;
@@ -128,8 +138,9 @@ function announce(topic: string, config: JsonRecord, message: Readings, announce
 			readAnnounced(states, withPlainStates(parseValue(text), normalised(states, message)), message);
 		const { sensor, signal: name } = ESPHOME_STATE.exec(stateTopic)?.groups ?? {};
 		if (name === undefined) continue;
-		const entity = separateEntity(stateTopic, message, announced);
-		const target = entity === undefined ? message.sensor(sensor!) : message.device(entity.base, entity.path);
+		const entity = entityOf(stateTopic, message, announced);
+		const isSeparate = entity && destinationOf(entity, undefined, message, announced) === "own";
+		const target = isSeparate ? message.device(entity.base, entity.path) : message.sensor(sensor!);
 		target.register({ ...states[0]!.signal, name });
 	}
 	// The other fields of a held message belong to other announcements.
@@ -144,7 +155,7 @@ function sensorOn(topic: string): string | undefined {
 }
 
 function readEntity(
-	{ base, name, path }: SeparateEntity,
+	{ base, name, path }: StateEntity,
 	value: unknown,
 	message: Readings,
 	entities: readonly Entity[] = [],
@@ -157,17 +168,30 @@ function readEntity(
 }
 
 /** Reads an entity of a domain that ESPHome lacks. A number that is guessed on any topic keeps the signal of that guess. */
-function readOtherEntity(
-	entity: SeparateEntity,
-	topic: string,
-	text: string,
-	message: Readings,
-): Publication {
+function readOtherEntity(entity: StateEntity, text: string, message: Readings): Publication | undefined {
+	const { common, commonId, hasOwnSensor, name, topic } = entity;
 	const value = parseValue(text);
-	const hasSensor = message.known(`${entity.base}/${entity.path}`, entity.name) !== undefined;
-	if (!hasSensor && readOneValue(topic.split("/"), text, value, message)) return {};
+	const mayBeGuessed = common !== undefined || !hasOwnSensor;
+	const isGuessed = mayBeGuessed && readOneValue(topic.split("/"), text, value, message);
 	message.isGuessed = true;
-	return readEntity(entity, value, message);
+	if (hasOwnSensor) {
+		readEntity(entity, value, message);
+		if (isGuessed) reportBoth(entity, message);
+		return {};
+	}
+	if (isGuessed) return {};
+	if (common !== undefined && !Number.isFinite(numberIn(value))) {
+		const sensor = message.sensor(commonId);
+		sensor.isHeartbeat = true;
+		sensor.misfit(
+			name,
+			phrase`"${name}" was ${describeReceived(value)} instead of a number, and was not stored.`,
+		);
+		message.problem = new SensoctoError("unread_topic", { topic });
+		return {};
+	}
+	// A missing value does not show which signal the entity needs.
+	return isMissing(value) ? undefined : readEntity(entity, value, message);
 }
 
 /** Reads Telegraf's MQTT output. Its series feed the same sensors as on the InfluxDB routes. */

@@ -26,7 +26,8 @@ async function node(access: Pick<typeof database, "get"> = database) {
 	await store.load();
 	return {
 		store,
-		claim: (domain: string) => announcements.claim("ann", "ha", "boiler", `ha/${domain}/boiler/state`),
+		reserve: (reservation) => announcements.reserve("ann", "ha", "boiler", reservation),
+		reservation: () => announcements.reservation("ann", "ha", "boiler"),
 		announce: (unit?: string) =>
 			announcements.set(
 				"ann",
@@ -37,15 +38,15 @@ async function node(access: Pick<typeof database, "get"> = database) {
 	};
 }
 
-it("keeps a signal for its first entity across a restart, until its row is erased", async () => {
+it("keeps a reservation across a restart, until its row is erased", async () => {
 	const first = await node();
-	expect(first.claim("sensor")).toBe(true);
+	first.reserve({ source: "a", isShared: true });
 	await first.store.save();
 	const restarted = await node();
-	expect(["number", "sensor"].map(restarted.claim)).toEqual([false, true]);
+	expect(restarted.reservation()).toEqual({ source: "a", isShared: true });
 	await pool.query("delete from announcements where sensor_id = 'ha'");
 	await restarted.store.load();
-	expect(["number", "sensor"].map(restarted.claim)).toEqual([true, false]);
+	expect(restarted.reservation()).toBeUndefined();
 });
 
 it("passes announcements, changes and removals on to a restarted server and to other nodes", async () => {

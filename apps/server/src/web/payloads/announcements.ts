@@ -11,6 +11,14 @@ const MAX_TOTAL = 50_000;
 /** Limits on the unread messages that wait for an announcement: their number, their length, and their age in ms. */
 const HELD = { messages: 2_000, length: 4_096, ms: 30_000 };
 
+/** The state topic that feeds a signal. */
+export interface Reservation {
+	/** The topic's SHA-256 hash. */
+	readonly source: string;
+	/** Whether the signal is older than its reservation, so that other topics may have fed it too. */
+	readonly isShared: boolean;
+}
+
 interface Announced {
 	/** Entities by their state and availability topics. */
 	readonly byTopic: Map<string, Set<Entity>>;
@@ -54,7 +62,7 @@ export class Announcements {
 				`an announcement beyond the limit of ${MAX_PER_OWNER} per user or ${MAX_TOTAL} per server`,
 			);
 		const sensor_id = (entities[0]?.feeds ?? entities[0]?.sensorId ?? "").replaceAll("\0", "");
-		const row = { id, owner, sensor_id, entities: JSON.stringify(entities), source: null };
+		const row = { id, owner, sensor_id, entities: JSON.stringify(entities), source: null, is_shared: false };
 		this.#replace(row, entities);
 		if (row.entities !== (before?.row.entities ?? "[]")) this.onChanged?.(id);
 		for (const { stateTopic } of entities) this.#onAnnounced(owner, stateTopic);
@@ -74,18 +82,27 @@ export class Announcements {
 		return [...(own.byTopic.get(topic) ?? []), ...byFilter];
 	}
 
-	/** Reserves a signal for the first state topic that feeds it. Returns false if another topic has it. */
-	claim(owner: string | null, sensorId: string, attributeId: string, topic: string): boolean {
-		const id = hash("sha256", JSON.stringify([owner, sensorId, attributeId]));
-		const source = hash("sha256", topic);
-		const reserved = this.row(id);
-		if (reserved !== undefined) return reserved.source === source;
+	/** Returns the reservation of a signal. */
+	reservation(owner: string | null, sensorId: string, attributeId: string): Reservation | undefined {
+		const row = this.row(signalRowId(owner, sensorId, attributeId));
+		return row && { source: row.source!, isShared: row.is_shared };
+	}
+
+	/** Reserves a signal for a state topic. Beyond the limits, a further signal stays unreserved. */
+	reserve(
+		owner: string | null,
+		sensorId: string,
+		attributeId: string,
+		{ isShared, source }: Reservation,
+	): void {
+		const id = signalRowId(owner, sensorId, attributeId);
+		const before = this.row(id);
+		if (before?.source === source && before.is_shared === isShared) return;
 		const claims = this.#byOwner.get(owner)?.claims ?? 0;
-		// Beyond the limits, existing signals must still get their values.
-		if (claims >= MAX_PER_OWNER || this.#claims >= MAX_TOTAL) return true;
-		this.#replace({ id, owner, sensor_id: sensorId.replaceAll("\0", ""), entities: "[]", source }, []);
+		if (before === undefined && (claims >= MAX_PER_OWNER || this.#claims >= MAX_TOTAL)) return;
+		const sensor_id = sensorId.replaceAll("\0", "");
+		this.#replace({ id, owner, sensor_id, entities: "[]", source, is_shared: isShared }, []);
 		this.onChanged?.(id);
-		return true;
 	}
 
 	/** Remembers an unread message, because a broker may deliver a retained value before its announcement. */
@@ -167,6 +184,9 @@ export class Announcements {
 		else this.#byOwner.set(row.owner, own);
 	}
 }
+
+const signalRowId = (owner: string | null, sensorId: string, attributeId: string): string =>
+	hash("sha256", JSON.stringify([owner, sensorId, attributeId]));
 
 const topicsOf = ({ availability, stateTopic }: Entity): string[] => [
 	stateTopic,

@@ -1,3 +1,4 @@
+import { hash } from "node:crypto";
 import { describe, expect, it } from "vitest";
 import { TestDevice } from "./testing/test-device.ts";
 
@@ -127,6 +128,68 @@ describe("MQTT", () => {
 		const signals = await published(["x/sensor/a", "x/number/a", "x/sensor/a", ...further]);
 		expect(signals).toEqual(expect.arrayContaining(["x a 0,2", "x/number/a a 1", "x/sensor/p299 p299 302"]));
 		expect(signals).toHaveLength(302);
+	});
+
+	/** Publishes messages of the form `topic=payload`. Returns each signal as `sensor values`. */
+	async function told(messages: string[], device = new TestDevice()): Promise<string[]> {
+		for (const [topic, payload] of messages.map((each) => each.split("=")))
+			await device.send(`${topic}/state`, payload);
+		return device.signals.map(([sensor, , , , values]) => `${sensor} ${values.map(String)}`).sort();
+	}
+	const withSignals = (...sensors: string[]) =>
+		new TestDevice(
+			undefined,
+			sensors.map((sensor) => [sensor, "t", "numeric", null]),
+		);
+
+	it.each(["unavailable", "", "null", "blocked", "true"])("keeps a guessed signal after %j", async (text) => {
+		const device = new TestDevice();
+		const messages = ["20.5", text, "35"].map((payload) => `yard/weather/t=${payload}`);
+		expect(await told(messages, device)).toEqual(["yard/weather 20.5,35"]);
+		expect(device.misfits).toEqual([expect.stringContaining("instead of a number")]);
+	});
+
+	it.each([
+		["unknown", "ha/counter 1.5"],
+		["idle", "ha/counter/t idle,1.5"],
+	])("chooses a sensor by the first value that is not missing: %s", async (text, signal) => {
+		expect(await told([`ha/counter/t=${text}`, "ha/counter/t=1.5"])).toEqual([signal]);
+	});
+
+	it("feeds both signals of a topic that was split, and reports it", async () => {
+		const device = withSignals("ha/weather", "ha/weather/t");
+		const messages = ["ha/weather/t=35", "ha/weather/t=unknown"];
+		expect(await told(messages, device)).toEqual(["ha/weather 35", "ha/weather/t 35,null"]);
+		expect(device.misfits).toEqual(Array(2).fill(expect.stringContaining("ha/weather and ha/weather/t")));
+	});
+
+	it.each([
+		[
+			["x/switch/t=ON", "x/sensor/t=2", "x/switch/t=OFF"],
+			["x 1,2", "x/switch/t OFF"],
+		],
+		[["x/switch/t=unavailable", "x/sensor/t=2"], ["x 1,null,2"]],
+		[["x/sensor/t=blocked", "x/sensor/t=2"], ["x 1,2"]],
+		[["x/number/t=2", "x/sensor/t=3", "x/number/t=4"], ["x 1,2,3,4"]],
+	])("leaves an unreserved signal to every source that fits: %j", async (messages, signals) => {
+		const device = new TestDevice();
+		await device.send("/x", { t: 1 });
+		expect(await told(messages, device)).toEqual(signals);
+	});
+
+	it("returns a signal to the source from which a neighbour has taken it", async () => {
+		const device = withSignals("x", "x/sensor/t");
+		device.announcements.reserve(null, "x", "t", {
+			source: hash("sha256", "x/switch/t/state"),
+			isShared: true,
+		});
+		const messages = ["x/sensor/t=35", "x/switch/t=ON"];
+		expect(await told(messages, device)).toEqual(["x 35", "x/sensor/t 35", "x/switch/t ON"]);
+	});
+
+	it("stores a neighbour's null in its own sensor", async () => {
+		const messages = ["x/sensor/t=1", "x/number/t=2", "x/number/t=null"];
+		expect(await told(messages)).toEqual(["x 1", "x/number/t 2,null"]);
 	});
 
 	it("reads each series on Telegraf's topic", async () => {

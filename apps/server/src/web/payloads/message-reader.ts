@@ -301,7 +301,8 @@ export class MessageReader {
 			announced: {
 				on: (each) => announcements.on(owner, each),
 				set: (each, entities) => announcements.set(owner, each, entities),
-				claim: (...claim) => announcements.claim(owner, ...claim),
+				reservation: (...signal) => announcements.reservation(owner, ...signal),
+				reserve: (...reserved) => announcements.reserve(owner, ...reserved),
 				held: (each) => announcements.held(owner, each, clock.now()),
 				hold: (each, text) => announcements.hold(owner, each, text, clock.now()),
 			},
@@ -332,7 +333,8 @@ export class MessageReader {
 			announced: {
 				on: (each) => announcements.on(owner, each),
 				set: () => false,
-				claim: () => true,
+				reservation: (...signal) => announcements.reservation(owner, ...signal),
+				reserve: () => {},
 				held: () => undefined,
 				hold: () => {},
 			},

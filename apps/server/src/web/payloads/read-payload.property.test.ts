@@ -68,7 +68,8 @@ it("reads any payload on any topic, or rejects it with an error from the catalog
 			const message = emptyMessage();
 			try {
 				readPublication(name, unpack(bytes).toString(), message, {
-					claim: () => true,
+					reservation: () => undefined,
+					reserve: () => {},
 					on: () => [],
 					set: () => true,
 					held: () => undefined,

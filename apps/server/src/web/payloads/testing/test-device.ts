@@ -42,6 +42,7 @@ export class TestDevice {
 	readonly recipes = new Map<string, Recipe>();
 	readonly mappings: Mapping[] = [];
 	readonly misfits: string[] = [];
+	readonly announcements = new Announcements(() => {});
 	readonly #runs = new Map<string, DryRun>();
 	readonly #reader: MessageReader;
 
@@ -57,7 +58,7 @@ export class TestDevice {
 			} as AttributeSummary);
 		this.#reader = new MessageReader({
 			clock: Object.assign(new FakeClock(), { now: () => NOW }),
-			announcements: new Announcements(() => {}),
+			announcements: this.announcements,
 			unrecognised: new UnrecognisedMessages(),
 			mappings: { of: () => this.mappings },
 			attributesOf: () => (sensor, name) => {
