@@ -4,8 +4,9 @@ export { EntityLines, isEntityLine } from "./message/entity-lines.ts";
 export { hasField, isNumeric, numberIn } from "./message/field-values.ts";
 export { Flattener } from "./message/flatten.ts";
 export { BYTE_ESCAPE } from "./message/latin-1.ts";
-export { addPoint, MAX_LINE, type Point, parseLine } from "./message/line-protocol.ts";
+export { addFields, addPoint, MAX_LINE, type Point, parseLine } from "./message/line-protocol.ts";
 export { checkLines, PAYLOAD_LIMITS, tooLarge, unreadable } from "./message/payload-limits.ts";
+export { releasedSeriesOf, seriesOf } from "./message/point-secrets.ts";
 export { JsonReader, type Target } from "./message/read-json.ts";
 export {
 	type KnownAttribute,
@@ -29,5 +30,5 @@ export { type OffsetOf, placeTimes, timeZones } from "./message/time-zones.ts";
 export { type Vendor, vendorOf } from "./recipe/apply-vendor.ts";
 export { isQuantity, unitInName } from "./recipe/name-units.ts";
 export { DATE_NAMES, isSecret, LABEL_NAMES, roleOf, SIGNAL_NAMES, TIME_NAMES } from "./recipe/names.ts";
-export { CURRENT, RULES } from "./recipe/rules.ts";
+export { CURRENT, PREVIOUS, RULES } from "./recipe/rules.ts";
 export { VENDORS } from "./recipe/vendors.ts";

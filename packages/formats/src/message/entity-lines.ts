@@ -12,6 +12,7 @@ import { unitInName } from "../recipe/name-units.ts";
 import { typeNamed } from "../recipe/names.ts";
 import type { Flattener, Scope } from "./flatten.ts";
 import type { Point } from "./line-protocol.ts";
+import { storedFields } from "./point-secrets.ts";
 import type { Readings, SensorReadings, Signal } from "./readings.ts";
 
 /** The attributes that state a unit, each with the fields that it applies to. */
@@ -55,7 +56,7 @@ export class EntityLines {
 	/** Adds a line's fields. Returns the signal of each field that needs no conversion. */
 	add(point: Point, scope: Scope): { key: string; signal: Signal | undefined }[] {
 		scope.sensor.name = readText(attributeOf(point, "friendly_name"), LIMITS.nameLength) ?? scope.sensor.name;
-		return point.fields.map(([key, value]) => {
+		return storedFields(point, scope).map(([key, value]) => {
 			const position = scope.position.child(key);
 			const unit = typeof value === "number" ? statedUnit(point, key) : undefined;
 			if (position.signal === undefined && needsOwnSignal(key, value, unit)) {
@@ -85,16 +86,22 @@ export class EntityLines {
 	}
 
 	#withUnit(sensor: SensorReadings, name: string, unit: string, point: Point): Signal {
-		const signal = { name };
-		if (sensor.hasOwnUnit(name)) return signal;
 		const known = this.#message.known(sensor.id, name);
+		// Up to 1.5, a signal got the unit that its name implies, and its column got no type.
+		const isAssumed = known?.unit === typeNamed(name)?.unit && !columnOf(sensor.recipe, name)?.type;
+		const own = sensor.ownUnit(name);
+		// The channel may take a small number without a unit for a fraction.
+		const signal = known?.unit === "%" && (own ?? "%") === "%" ? { name, unit: "%" } : { name };
+		if (sensor.hasOwnUnit(name)) {
+			// The owner's unit corrects the one that the entity stated first, but not a later one.
+			const isLater = Boolean(known?.unit) && known?.unit !== own && (isAssumed || known?.unit !== unit);
+			return isLater && convertUnit(1, unit, own ?? "") !== undefined ? { name, unit } : signal;
+		}
 		if (known === undefined) {
 			const described = { name, unit, keepsUnit: true, ...kindOf(name, unit, point) };
 			this.#units.set(described, unit);
 			return described;
 		}
-		// Up to 1.5, a signal got the unit that its name implies, and its column got no type.
-		const isAssumed = known.unit === typeNamed(name)?.unit && !columnOf(sensor.recipe, name)?.type;
 		const stored = known.unit === null || isAssumed ? unit : known.unit;
 		this.#units.set(signal, stored);
 		if (known.unit === null) sensor.register({ name, unit });
@@ -120,8 +127,7 @@ function statedUnit(point: Point, key: string): string | undefined {
 	return attribute && readText(attributeOf(point, attribute), LIMITS.unitLength);
 }
 
-function measurementUnit({ fields, series, tags }: Point): string | undefined {
-	const measurement = series[0]!;
+function measurementUnit({ fields, measurement, tags }: Point): string | undefined {
 	// Beside a state, the value is only its code: 1 for "on".
 	if (fields.some(([key]) => key === "state")) return undefined;
 	return measurement === tags.get("domain") || NOT_A_UNIT.test(measurement) ? undefined : measurement;

@@ -1,4 +1,4 @@
-import { convertUnit, isRecord, unitByValue } from "@sensocto/protocol";
+import { convertUnit, isRecord, unitByValue, unitSymbol } from "@sensocto/protocol";
 import { applyColumn, type ColumnReader } from "../recipe/apply-column.ts";
 import type { RecipeColumn } from "../recipe/recipe.ts";
 import { isNumeric, numberIn } from "./field-values.ts";
@@ -41,6 +41,13 @@ export class FieldColumn {
 		const own = this.#column.unit ?? undefined;
 		if (this.#replacesUnit) return own;
 		return isSuggested ? (own ?? unit) : (unit ?? own);
+	}
+
+	/** Returns the unit that the message states for a number, unless the column replaces it. */
+	statedUnit({ isSuggested, unit }: Signal, raw: unknown): string | undefined {
+		if (this.#replacesUnit) return undefined;
+		const stated = unitByValue(raw) ?? (isSuggested ? undefined : unit);
+		return stated && Number.isFinite(numberIn(raw)) ? unitSymbol(stated) : undefined;
 	}
 
 	/** Returns a value in the form that the sensor's channel reads. */

@@ -22,6 +22,8 @@ import { isMeasuredIn, type StatedUnit, unitsIn } from "../recipe/stated-units.t
 import { describeSignal, impliedUnit, isDigits, namesIntervals } from "./describe-signal.ts";
 import { reportDropped, reportOtherTimes } from "./dropped-fields.ts";
 import { hasField, isNumeric } from "./field-values.ts";
+import { isOffGlobe, withStatedUnits } from "./position-values.ts";
+import { type NamedQuantity, namedQuantity, withPlainValue } from "./quantity-names.ts";
 import type { Readings, SensorReadings, Signal } from "./readings.ts";
 import { labelKeys, labelsOf, senderKeys } from "./record-labels.ts";
 import { findTime, findTimeAxis, isFeature, readDate, readDateOrLocal } from "./record-time.ts";
@@ -56,6 +58,13 @@ export interface Placement {
 	readonly used?: readonly string[];
 }
 
+/** A list whose groups share the names of their records. */
+interface OuterList {
+	readonly position: Position;
+	/** Number of records so far, by time and name. */
+	readonly counts: Map<string, number>;
+}
+
 /**
  * Turns nested objects and lists into signals.
  *
@@ -85,7 +94,7 @@ export class Flattener {
 	/** Reads an object. */
 	record(record: JsonRecord, outer: Scope, { labels = [], place, used = [] }: Placement): void {
 		const point = readPoint(record);
-		if (point !== undefined) return this.#store(positionIn(outer), point);
+		if (point !== undefined && !isOffGlobe(point)) return this.#store(positionIn(outer), point);
 		const rest = new Map(Object.entries(record));
 		if (isFeature(record)) rest.delete("type");
 		const special = Object.keys(record).filter((key) => roleOf(key, record[key]) !== undefined);
@@ -155,6 +164,7 @@ export class Flattener {
 			around !== false && (around?.type ?? "battery") === "battery" ? undefined : roleOf(key, value);
 		const named = outer.position.child(key);
 		const isIgnored = isSkipped(outer.vendor, named.name) && !this.#known(outer, named);
+		if (role === "secret" && outer.vendor === undefined) return outer.sensor.droppedSecret(named.name, path);
 		if (role === "secret" || isIgnored) return this.#message.skip("ignored", path);
 		const isWrapper =
 			(outer.position.isTop
@@ -172,8 +182,7 @@ export class Flattener {
 	field(key: string, value: unknown, outer: Scope): Signal | undefined {
 		const step = key === "value" && !outer.position.isTop ? "wrapper" : "key";
 		const position = outer.position.child(key, step);
-		if (isSecret(key, value)) this.#message.skip("ignored", { parent: outer.path, key });
-		else this.#store({ ...outer, position }, value);
+		this.#store({ ...outer, position }, value);
 		return position.signal;
 	}
 
@@ -221,8 +230,12 @@ export class Flattener {
 		return exists ? [] : senderKeys(record, scope.sensor.rules);
 	}
 
-	/** @param isRow Whether the elements were measured together, however many there are. */
-	#list(items: readonly unknown[], scope: Scope, isRow = false): void {
+	/**
+	 * @param isRow Whether the elements were measured together, however many there are.
+	 * @param outer The outermost list, if this one is a group in it.
+	 */
+	#list(items: readonly unknown[], scope: Scope, isRow = false, outer?: OuterList): void {
+		const list = outer ?? { position: scope.position, counts: new Map() };
 		const { arrived } = this.#message;
 		const { rules } = scope.sensor;
 		const labelsFor = labelKeys(items, arrived, false, rules);
@@ -235,6 +248,15 @@ export class Flattener {
 			// A recipe has taken this element out as a row.
 			if (item === undefined) continue;
 			const labels = isRecord(item) ? labelsFor(item) : [];
+			if (rules.namedRecords && isRecord(item)) {
+				const inner = { ...scope, path: { parent: scope.path, key: index } };
+				const quantity = namedQuantity(item, !isSeries && labels.length === 0);
+				const isLabelled = labels.length > 0 && outer === undefined && roleOf(quantity?.valueKey ?? "", 0);
+				if (quantity !== undefined && !isLabelled) {
+					this.#quantity(item, quantity, labels, inner, list);
+					continue;
+				}
+			}
 			const isNamed = labels.length > 0 || (rules.tuples && isNamedTuple(item, arrived));
 			const isChannel = !isSeries && !isNamed && !(scope.position.isTop && items.length === 1);
 			const position = isChannel ? scope.position.child(String(index + 1), "channel") : scope.position;
@@ -246,16 +268,36 @@ export class Flattener {
 				const dated = { ...inner, time: readDateOrLocal(item[0], arrived) };
 				if (item.length === 2) this.#store(dated, item[1]);
 				else this.#list(item.slice(1), dated, true);
-			} else if (Array.isArray(item)) this.#list(item, inner);
+			} else if (Array.isArray(item)) this.#list(item, inner, false, list);
 			else if (this.#isReading(item, inner, false)) this.#store(inner, item);
 			else this.#drop(inner, item);
 		}
 	}
 
+	/** Reads a record that names its quantity. If a list repeats the name for one time, the later records are numbered. */
+	#quantity(
+		record: JsonRecord,
+		quantity: NamedQuantity,
+		others: readonly string[],
+		scope: Scope,
+		{ counts, position: outer }: OuterList,
+	): void {
+		const used = [...new Set([...others, quantity.nameKey])];
+		const named = labelsOf(record, used).reduce((at, label) => at.child(label), outer);
+		const { time } = findTime(record, this.#message.arrived, "row", scope.sensor.rules);
+		const key = `${time} ${named.name}`;
+		const count = (counts.get(key) ?? 0) + 1;
+		counts.set(key, count);
+		const position = count === 1 ? named : named.child(String(count), "channel");
+		this.record(withPlainValue(record, quantity), { ...scope, position }, { place: "row", used });
+	}
+
 	/** Reads `[name, value]` or `[name, value, unit]`. */
 	#tuple([name, value, ...rest]: NamedTuple, outer: Scope): void {
 		const unit = typeof rest[0] === "string" && isUnitText(rest[0]) ? rest[0] : undefined;
-		this.field(name, value, { ...outer, unit: unit ?? outer.unit, path: { parent: outer.path, key: 1 } });
+		const path = { parent: outer.path, key: 1 };
+		if (isSecret(name, value)) this.#message.skip("ignored", { parent: path, key: name });
+		else this.field(name, value, { ...outer, unit: unit ?? outer.unit, path });
 		for (const [k, other] of rest.entries())
 			if (k > 0 || unit === undefined)
 				this.#message.skip("unread", { parent: outer.path, key: k + 2 }, other);
@@ -337,6 +379,14 @@ export class Flattener {
 			? typeByValue(named, value)
 			: typeOfAttribute(inferredAttribute(scope.position.key, value));
 		if (type === STRUCTURED || hasField(value, isSecret)) return undefined;
+		if (type.type === "geolocation" && isOffGlobe(value)) {
+			const { name } = scope.position;
+			scope.sensor.misfit(
+				name,
+				phrase`"${name}" is no position in degrees, so its numbers are separate signals.`,
+			);
+			return undefined;
+		}
 		const hasGroups = isRecord(value) && Object.values(value).some(isRecord);
 		return hasGroups && type.shape !== "structured" && type.type !== "imu" ? undefined : type;
 	}
@@ -372,7 +422,7 @@ export class Flattener {
 		const stated = unit ?? (position.signal.unit === undefined ? impliedUnit(scope) : undefined);
 		sensor.add(
 			stated === undefined ? position.signal : { ...position.signal, unit: stated, isSuggested: false },
-			value,
+			isRecord(value) ? withStatedUnits(value, scope.units) : value,
 			time,
 		);
 	}

@@ -1,12 +1,11 @@
-import { isSecret } from "../recipe/names.ts";
 import type { Flattener, Scope } from "./flatten.ts";
+import { releasedSeriesOf, seriesOf, storedFields } from "./point-secrets.ts";
 import type { Signal } from "./readings.ts";
-import { withoutSecrets } from "./text-secrets.ts";
 
 /** One line of InfluxDB's line protocol. */
 export interface Point {
-	/** The measurement, followed by the tag values in the order of their keys. */
-	readonly series: readonly string[];
+	readonly measurement: string;
+	/** In the order of their keys. */
 	readonly tags: ReadonlyMap<string, string>;
 	readonly fields: readonly (readonly [key: string, value: unknown])[];
 	readonly timestamp: number | undefined;
@@ -25,14 +24,23 @@ const BOOLEAN = /^(?:t|true|f|false)$/i;
 /** Returns whether a line of a file has data. The exports of InfluxDB 1 also contain the statement that creates the database. */
 export const isPointLine = (line: string): boolean => !/^(?:$|#|CREATE DATABASE )/.test(line);
 
-/** Adds the fields of a point under the name of its series. Returns the signal of each field that has one. */
-export function addPoint(
-	{ fields, series }: Point,
+/** Adds the fields of a point. Returns the signal of each field that has one. */
+export function addFields(
+	point: Point,
 	flattener: Flattener,
 	scope: Scope,
 ): { key: string; signal: Signal | undefined }[] {
+	return storedFields(point, scope).map(([key, value]) => ({
+		key,
+		signal: flattener.field(key, value, scope),
+	}));
+}
+
+/** Like {@link addFields}, under the name of the point's series. */
+export function addPoint(point: Point, flattener: Flattener, scope: Scope): ReturnType<typeof addFields> {
+	const series = scope.sensor.rules.allNames ? seriesOf(point) : releasedSeriesOf(point);
 	const position = series.reduce((at, key) => at.child(key), scope.position);
-	return fields.map(([key, value]) => ({ key, signal: flattener.field(key, value, { ...scope, position }) }));
+	return addFields(point, flattener, { ...scope, position });
 }
 
 /** Parses a line without surrounding white space. Returns undefined if it is invalid. */
@@ -47,8 +55,7 @@ export function parseLine(line: string): Point | undefined {
 	};
 	const measurement = take(MEASUREMENT)?.[0];
 	const tags: [string, string][] = [];
-	for (let tag = take(TAG); tag !== null; tag = take(TAG))
-		if (!isSecret(tag[1]!, tag[2])) tags.push([tag[1]!, unescaped(tag[2]!)]);
+	for (let tag = take(TAG); tag !== null; tag = take(TAG)) tags.push([tag[1]!, unescaped(tag[2]!)]);
 	if (measurement === undefined || take(/ +/y) === null) return undefined;
 	const fields: [string, unknown][] = [];
 	do {
@@ -59,28 +66,9 @@ export function parseLine(line: string): Point | undefined {
 	} while (take(/,/y) !== null);
 	const end = take(END);
 	if (end === null) return undefined;
-	const values = tags.sort(([a], [b]) => (a < b ? -1 : 1)).map(([, value]) => value);
+	tags.sort(([a], [b]) => (a < b ? -1 : 1));
 	const timestamp = end[1] === undefined ? undefined : Number(end[1]);
-	return {
-		series: [unescaped(measurement), ...values],
-		tags: new Map(tags),
-		fields: withoutTokens(fields),
-		timestamp,
-	};
-}
-
-/** Removes the secrets within texts. Home Assistant also sends the digits of a text `NAME_str` as the number `NAME`. */
-function withoutTokens(fields: [string, unknown][]): [string, unknown][] {
-	let secret: Set<string> | undefined;
-	for (const field of fields) {
-		const [key, value] = field;
-		if (typeof value !== "string") continue;
-		field[1] = withoutSecrets(value);
-		if (field[1] === value && !isSecret(key, value)) continue;
-		secret ??= new Set();
-		secret.add(key);
-	}
-	return secret === undefined ? fields : fields.filter(([key]) => !secret.has(`${key}_str`));
+	return { measurement: unescaped(measurement), tags: new Map(tags), fields, timestamp };
 }
 
 function fieldValue(text: string): unknown {

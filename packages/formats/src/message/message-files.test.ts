@@ -73,10 +73,10 @@ describe("a SenML file", () => {
 		expect(await timesOf([0.00075, 0.00125])).toEqual([0.75, 1.25]);
 	});
 
-	it("converts a later unit, or reports it", async () => {
+	it("converts a later unit, or keeps it apart and reports it", async () => {
 		const pack = ["V", "mV", "kg"].map((u, t) => ({ bt: T, n: "a", t, u, v: 500 }));
 		const { messages, summary } = await readPack(pack);
-		expect(summary).toEqual(["a V 2 0 0.5"]);
+		expect(summary).toEqual(["a V 2 0 0.5", "a in kg kg 1 2 500"]);
 		expect(messages).toContain("kg");
 	});
 

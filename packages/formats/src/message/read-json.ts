@@ -6,8 +6,9 @@ import { isSecret } from "../recipe/names.ts";
 import { suggest } from "../recipe/suggest.ts";
 import { Flattener, type Scope } from "./flatten.ts";
 import { checkRows, unreadable } from "./payload-limits.ts";
+import { namedQuantity, withPlainValue } from "./quantity-names.ts";
 import type { Readings, SensorReadings } from "./readings.ts";
-import { deviceKeys, isId, labelKeys, labelsOf, senderKeys } from "./record-labels.ts";
+import { deviceKeys, isId, labelKeys, labelsOf, senderKeys, signalKey } from "./record-labels.ts";
 import { findTime, readDateOrLocal } from "./record-time.ts";
 import { layoutOf, type RowLayout } from "./row-layout.ts";
 import { isSenml, readSenml } from "./senml.ts";
@@ -214,7 +215,14 @@ export class JsonReader {
 				this.#hasStoredDevice = true;
 			}
 			const before = sensor.readings.length;
-			this.#flattener.record(row, scope, { place, labels: labelsFor(row), used: keys });
+			const labels = labelsFor(row);
+			const quantity = place === "row" && rules.namedRecords ? namedQuantity(row, false) : undefined;
+			if (quantity !== undefined && signalKey(row, rules) === undefined && !keys.includes(quantity.nameKey)) {
+				const named = [...new Set([...labels, quantity.nameKey])];
+				this.#flattener.record(withPlainValue(row, quantity), scope, { place, labels: named, used: keys });
+				continue;
+			}
+			this.#flattener.record(row, scope, { place, labels, used: keys });
 			if (place === "row" && keys.length === 0 && applied === undefined && sensor.keepsNumbers)
 				layout = layoutOf(row, sensor, sensor.readings.slice(before), arrived);
 		}

@@ -12,13 +12,16 @@ import {
 	phrase,
 	phraseText,
 	readNumberText,
+	relateUnits,
 	type SensoctoError,
 	STRUCTURED,
+	typeByValue,
 } from "@sensocto/protocol";
 import { columnOf, hasTextCodes } from "../recipe/apply-column.ts";
 import { doubtAbout } from "../recipe/default-units.ts";
 import { isUnitText } from "../recipe/name-units.ts";
 import { typeNamed } from "../recipe/names.ts";
+import { areIncompatible, contradictsDefault, nameWithUnit } from "../recipe/other-units.ts";
 import type { Recipe, RecipeColumn } from "../recipe/recipe.ts";
 import { CURRENT, RULES, type Rules } from "../recipe/rules.ts";
 import { isBatteryVoltage } from "./battery-volts.ts";
@@ -128,6 +131,13 @@ export interface SkippedField {
 	readonly value: unknown;
 }
 
+/** The unit of a signal. */
+interface Label {
+	readonly unit: string | null;
+	/** Whether it is the default of the signal's type, which the device may never have stated. */
+	readonly isDefault: boolean;
+}
+
 /** A message whose times span more than this (ms) is a recording. */
 const RECORDING_MS = HOUR_MS;
 
@@ -164,6 +174,8 @@ export class SensorReadings {
 	readonly #given: SensorSetup["given"];
 	readonly #columns = new Map<string, FieldColumn>();
 	readonly #newColumns = new Map<string, RecipeColumn>();
+	/** The signals for which the message states a unit, as far as that decides where a value is stored. */
+	readonly #labels = new Map<string, Label>();
 	readonly #droppedKeys = new Set<string>();
 	#storedCount: number | undefined;
 	#events: SensorEvent[] = [];
@@ -224,8 +236,53 @@ export class SensorReadings {
 			if (!column.isSkipped) this.#describe(signal, column, value);
 		}
 		if (column.isSkipped) return;
+		const hasUnit = typeof value !== "number" || (unit !== undefined && !signal.isSuggested);
+		const other = hasUnit ? this.#otherUnit(signal, column, value) : undefined;
+		if (other !== undefined) {
+			const apart = {
+				name: nameWithUnit(name, other),
+				unit: other,
+				type: OTHER_NUMBER.type,
+				keepsUnit: true,
+			};
+			return this.add(apart, value, time);
+		}
 		if (typeof value !== "number") this.#reportFault(signal, column, isRecord(value) ? value.value : value);
 		this.readings.push(new ShortLivedReading(name, column.read(signal, value), this.#message.timeOr(time)));
+	}
+
+	/** Reports a stated unit that cannot be converted to the signal's. Returns it if the value must be stored apart. */
+	#otherUnit(signal: Signal, column: FieldColumn, value: unknown): string | undefined {
+		const { name } = signal;
+		const stated = column.statedUnit(signal, value);
+		if (stated === undefined || nameWithUnit(name, stated).length > LIMITS.nameLength) return undefined;
+		if (!this.#labels.has(name)) this.#labels.set(name, this.#labelOf(name, stated, value));
+		const { isDefault, unit } = this.#labels.get(name)!;
+		if (unit === null || !(isDefault ? contradictsDefault : areIncompatible)(stated, unit)) return undefined;
+		const own = this.ownUnit(name);
+		if (own !== undefined && !areIncompatible(stated, own)) return undefined;
+		// An earlier release may have given this device's only unit the wrong label, and alarms depend on the signal.
+		if (isDefault && !this.rules.separateUnits && relateUnits(stated, unit) !== "different") {
+			this.misfit(name, phrase`"${name}" is labelled ${unit}, but the device states ${stated}.`, stated);
+			return undefined;
+		}
+		this.misfit(
+			name,
+			phrase`"${name}" is stored in ${own ?? unit}, which ${stated} cannot be converted to. These values are stored in "${nameWithUnit(name, stated)}".`,
+		);
+		return stated;
+	}
+
+	/** @param first The first unit that the message states for the signal. */
+	#labelOf(name: string, first: string, value: unknown): Label {
+		const known = this.#message.known(this.id, name);
+		const type =
+			known?.type ?? typeByValue(typeNamed(this.declaredType(name) ?? name) ?? OTHER_NUMBER, value);
+		if (type.shape !== "scalar" || type.waveform) return { unit: null, isDefault: false };
+		// The channel gives a new signal without a default the first unit.
+		const unit =
+			known?.unit ?? (type.unit !== null && !contradictsDefault(first, type.unit) ? type.unit : first);
+		return { unit, isDefault: type.unit !== null };
 	}
 
 	/** Reports a device's word for a fault in a numeric signal. The channel stores it as a gap, without an error. */
@@ -252,8 +309,19 @@ export class SensorReadings {
 	dropped(key: string, field: string, problem: Phrase): void {
 		if (this.#droppedKeys.has(key)) return;
 		this.#droppedKeys.add(key);
-		if (this.misfits.length >= MAX_NOTES || !isStorable(field) || this.#storedColumn(field)?.skip) return;
+		if (this.misfits.length >= MAX_NOTES || !isStorable(field) || this.skips(field)) return;
 		this.misfits.push({ field, problem: { ...problem }, isDropped: true });
+	}
+
+	/** Reports a field that is not stored because it may hold a credential, to the sender and to the owner. */
+	droppedSecret(field: string, path: JsonPath): void {
+		this.#message.skip("ignored", path);
+		this.dropped(field, field, phrase`"${field}" is not stored, because it may hold a password or key.`);
+	}
+
+	/** Returns whether the recipe skips a field. */
+	skips(field: string): boolean {
+		return this.#storedColumn(field)?.skip === true;
 	}
 
 	#isBatteryVoltage(signal: Signal, value: unknown): boolean {
@@ -286,6 +354,11 @@ export class SensorReadings {
 		const { factor, offset, skip, unit } = this.#storedColumn(name) ?? PLAIN;
 		const given = this.#given?.get(idOf(name))?.unit;
 		return skip === true || unit !== undefined || (given ?? factor ?? offset) !== undefined;
+	}
+
+	/** Returns the unit that the owner or the recipe has given to a field. */
+	ownUnit(name: string): string | undefined {
+		return this.#given?.get(idOf(name))?.unit ?? this.#storedColumn(name)?.unit ?? undefined;
 	}
 
 	/** A device uses the settings of its parent where it has none. */

@@ -50,7 +50,8 @@ const hasValue = (record: JsonRecord): boolean =>
 const hasPlainValue = (record: JsonRecord): boolean =>
 	Object.entries(record).some(([key, value]) => roleOf(key, value) === "value" && typeof value !== "object");
 
-const isName = (value: unknown): boolean =>
+/** Whether a value is a text that can name something. */
+export const isName = (value: unknown): boolean =>
 	isText(value) && !UUID.test(value) && !isTimeText(value) && !isZoneText(value);
 
 /** Caches `hasPlainValue`, which would otherwise scan the whole record for each dropped field. */

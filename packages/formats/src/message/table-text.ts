@@ -4,7 +4,7 @@ import type { Recipe } from "../recipe/recipe.ts";
 import { CURRENT, RULES, type Rules } from "../recipe/rules.ts";
 import { Reading } from "../recording.ts";
 import { isComment, tidy } from "../table/cells.ts";
-import { isUnitRow, splitTitle } from "../table/column-titles.ts";
+import { isTimeTitle, isUnitRow, numbering, splitTitle } from "../table/column-titles.ts";
 import { repeatedBy } from "../table/repeated-header.ts";
 import { suggestRows } from "../table/suggest-rows.ts";
 import { isLog, LogRecords } from "../table/text-log.ts";
@@ -15,6 +15,12 @@ const NUMBER = /^-?\d+(\.\d+)?([eE][-+]?\d+)?$/;
 
 /** Characters that occur in markup, logs and other protocols, but not in column names. */
 const NOT_A_NAME = /[<>{}=|$]|:\s|:\d/;
+
+/** The first line with which a file tells Excel its separator. A spreadsheet may pad it. */
+const SEPARATOR_HINT = /^"?sep=([,;|\t])"?[,;\t]*\r?\n(?!"?sep=)/i;
+
+/** Number of rows below the first that can be the real header. */
+const MAX_TITLE_ROWS = 20;
 
 /** The rows of a table. */
 export interface Table {
@@ -38,17 +44,19 @@ interface Column {
  * Parses a table. Returns undefined for other text.
  *
  * A plain table is CSV (RFC 4180, or separated by semicolons or tabs) with the header in its first line that does not start
- * with `#`. Any other layout that a file can have, including a log, is read if its rows have dates.
+ * with `#`, or below a title. Any other layout that a file can have, including a log, is read if its rows have dates.
  */
 export function readTable(
 	text: string,
 	rows: Recipe["rows"] = {},
 	rules: Rules = RULES[CURRENT],
 ): Table | undefined {
+	const hint = SEPARATOR_HINT.exec(text);
+	if (hint !== null) return readTable(text.slice(hint[0].length), { delimiter: hint[1], ...rows }, rules);
 	const plain = plainTable(text, rows, rules);
 	const first = Object.values(plain?.rows[0] ?? {}).map(String);
 	const hasUnitRow = rules.fileNames && isUnitRow(first) && !first.some(isValue);
-	if (plain !== undefined && !hasUnitRow) return plain;
+	if (plain !== undefined && !hasUnitRow && !plain.hasTitle) return plain;
 	const table = rules.fileNames ? suggestedTable(text, rows.delimiter, rules) : undefined;
 	return table !== undefined && findRecordTimes(table.rows) !== undefined ? table : plain;
 }
@@ -90,12 +98,14 @@ function plainTable(
 	text: string,
 	{ delimiter, split }: NonNullable<Recipe["rows"]>,
 	rules: Rules,
-): Table | undefined {
+): (Table & { hasTitle?: true }) | undefined {
 	const lines = text.replace(/^#.*(\r?\n|$)/gm, "").trimStart();
 	const head = lines.slice(0, lines.search(/\r?\n|$/));
 	// A single column has no separator, so that `21,5` stays one cell.
 	const separator = delimiter ?? [";", "\t", ","].find((sign) => head.includes(sign)) ?? ";";
-	const [names = [], ...rows] = readCells(lines, separator);
+	const all = readCells(lines, separator);
+	const header = split ? 0 : headerIndex(all, rules);
+	const [names = [], ...rows] = all.slice(header);
 	if (
 		rows.length === 0 ||
 		isLong(rows[0]!, names) ||
@@ -105,9 +115,28 @@ function plainTable(
 	if (names.some((name) => NUMBER.test(name) || NOT_A_NAME.test(name) || name.length > LIMITS.nameLength))
 		return undefined;
 	if (!split && !rows.some((cells) => cells.some(isValue))) return undefined;
-	const columns = names.map((name) => splitTitle(name, rules));
+	const numbered = numbering();
+	const columns = names.map((title) => {
+		const { name, unit } = splitTitle(title, rules);
+		return { name: rules.titledTables ? numbered(name) : name, unit };
+	});
 	const isHeader = (cells: readonly string[]): boolean => names.every((name, at) => cells[at] === name);
-	return tableOf(columns, rules.repeatedHeaders ? rows.filter((cells) => !isHeader(cells)) : rows);
+	const data = rules.repeatedHeaders ? rows.filter((cells) => !isHeader(cells)) : rows;
+	return { ...tableOf(columns, data), ...(header > 0 && { hasTitle: true }) };
+}
+
+/** Returns the index of the header. Rows above it are titles, which a spreadsheet pads with separators. */
+function headerIndex(rows: readonly string[][], { titledTables }: Rules): number {
+	const filled = (row: readonly string[]): number => row.filter(Boolean).length;
+	let header = 0;
+	for (let index = 1; index < Math.min(rows.length, MAX_TITLE_ROWS); index++) {
+		const [row, above] = [rows[index]!, rows[header]!];
+		if (isValue(row[0]!) || row.some((cell, at) => isValue(cell) && isTimeTitle(above[at] ?? ""))) break;
+		if (row.some(isValue) || isUnitRow(row) || row.join() === above.join()) continue;
+		const isPadded = row.length === above.length && filled(row) >= 2 * filled(above);
+		if (isPadded || (titledTables && row.some(isTimeTitle))) header = index;
+	}
+	return header;
 }
 
 const isLong = (cells: readonly string[], header: readonly unknown[]): boolean =>

@@ -1,30 +1,42 @@
-import { isSecret } from "../recipe/names.ts";
+import { isSecret, plainName } from "../recipe/names.ts";
 
-/** A parameter of a URL, or a text member of an object in JSON or in Python's notation. */
-const NAMED = /([?&#]([\w-]{1,40})=)[^?&#\s"']+|(["']([\w-]{1,40})["']: ?["'])[^"'?]+/g;
+/** Names under which every text is a credential. */
+const CREDENTIAL_NAME = /(?:pass(?:key|word|wd|phrase)|apikey|accesstoken)$/;
 
-/** Names that are secrets only in a URL. Home Assistant signs a path with `authSig`. */
-const URL_SECRET = /^(?:jwt|authsig)$/i;
+/** Further names of a password in a URL. */
+const PASSWORD_PARAMETER = /^(?:pass|pwd)$/i;
 
-/** Parameters that also have ordinary values, as in `?key=temperature`, so the value decides. */
-const AMBIGUOUS = /^(?:key|sig)$|signature$/i;
+/** Further names of a key in a URL. Home Assistant signs a path with `authSig`. */
+const KEY_PARAMETER = /(?:key|sig|signature|jwt)$/i;
 
-/** Minimum length of a generated key. ThingSpeak's have 16 characters. */
-const MIN_KEY_LENGTH = 16;
+const PARAMETER = /([?&#]([\w-]{1,40})=)([^?&#\s"']+)/g;
 
-/** Words and numbered names rarely have a letter after a digit, or adjacent capitals. */
-const looksGenerated = (value: string): boolean =>
-	value.length >= MIN_KEY_LENGTH && /\d[A-Za-z]|[A-Z]{2}/.test(value.replace(/%[\dA-F]{2}/gi, " "));
+const USER_PASSWORD = /(:\/\/[^\s/:@"']*:)(?!\d+[?#])[^\s/"']+(?=@)/g;
 
-const URL_PASSWORD = /(:\/\/[^\s/:@]*:)[^\s/@]+(?=@)/g;
+/** A key has at least 16 characters, as ThingSpeak's do. A scheme such as `Bearer` may precede it. */
+const KEY_FORM = /^(?:\w+ )?\S{16,}$/;
 
-/** Replaces the credentials within a text, such as the token in a URL, with an ellipsis. */
+/** A change between digits, small letters and capitals that starts no word. */
+const RANDOM_CHANGE = /\d[A-Za-z](?![a-z]{3})|[a-z][A-Z](?![a-z]{2})/g;
+
+function looksGenerated(value: string): boolean {
+	if (!KEY_FORM.test(value)) return false;
+	const changes = value.replace(/%[\dA-F]{2}/gi, " ").match(RANDOM_CHANGE) ?? [];
+	return changes.length > 1 || /^[\dA-F]+$/i.test(value);
+}
+
+/** Returns whether a value is certainly a credential. Under a name such as `token` or `auth`, only a generated key is one. */
+export function isCredential(name: string, value: unknown): boolean {
+	if (typeof value !== "string" || !isSecret(name, value)) return false;
+	return CREDENTIAL_NAME.test(plainName(name)) || looksGenerated(value);
+}
+
+/** Replaces the passwords and generated keys in a text's URLs with an ellipsis. */
 export function withoutSecrets(text: string): string {
-	if (!/[=:]/.test(text)) return text;
-	const hide = (whole: string, parameter?: string, name = "", member = "", key = ""): string => {
-		const prefix = parameter ?? member;
-		const isGeneratedKey = AMBIGUOUS.test(name) && looksGenerated(whole.slice(prefix.length));
-		return isSecret(name || key, "") || URL_SECRET.test(name) || isGeneratedKey ? `${prefix}…` : whole;
+	if (!/[=@]/.test(text)) return text;
+	const hide = (whole: string, prefix: string, name: string, value: string): string => {
+		const isKey = KEY_PARAMETER.test(name) && looksGenerated(value);
+		return isKey || PASSWORD_PARAMETER.test(name) || isCredential(name, value) ? `${prefix}…` : whole;
 	};
-	return text.replace(URL_PASSWORD, "$1…").replace(NAMED, hide);
+	return text.replace(USER_PASSWORD, "$1…").replace(PARAMETER, hide);
 }

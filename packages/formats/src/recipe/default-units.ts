@@ -4,6 +4,7 @@ import type { Signal } from "../message/readings.ts";
 import { cached } from "./cached.ts";
 import { isKnownUnit, unitInName } from "./name-units.ts";
 import { typeNamed } from "./names.ts";
+import { contradictsDefault } from "./other-units.ts";
 
 /** Names under which devices send different units, in ranges that do not reveal which. */
 const AMBIGUOUS = /(?:^|_)(?:distance|depth|speed|light|uptime)(?:_\d+)?$/i;
@@ -38,8 +39,10 @@ export function doubtAbout(
 	if (!type?.unit || type.waveform || type.medical || !(type.shape === "scalar" || type.bare))
 		return undefined;
 	const stated = signal.unit ?? unitByValue(value);
-	if (stated !== undefined)
-		return isKnownUnit(stated) && convertUnit(1, stated, type.unit) === undefined ? "other" : undefined;
+	if (stated !== undefined) {
+		const isInconvertible = isKnownUnit(stated) && convertUnit(1, stated, type.unit) === undefined;
+		return isInconvertible || contradictsDefault(stated, type.unit) ? "other" : undefined;
+	}
 	const number = numberIn(value);
 	if (number === undefined) return undefined;
 	if (AMBIGUOUS.test(signal.name) || (signal.awaitsUnit && type.unit !== "%")) return "unknown";

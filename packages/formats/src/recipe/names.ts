@@ -41,8 +41,8 @@ const ROLES = new Map(
 
 const IDENTIFIER = /(?:[_-]ids?|[a-z]I[dD]s?|[Uu]uid|[Ee]ui|EUI)$/;
 const SECRET = /(?:pass(?:key|word|wd|phrase)|secret|(?:api|app|access|private|write|auth)key)$/;
-/** These names are also used for readings, so only text counts as a secret. */
-const SECRET_TEXT = /^(?:pass|pwd|psk|auth|authorization|credentials?)$|token$/;
+/** These names are also used for readings, so only text counts as a secret. Home Assistant appends `_str` to a text's name. */
+const SECRET_TEXT = /^(?:pass|pwd|psk|auth|authorization|credentials?|accesstokenstr)$|token$/;
 
 /** Labels of personal data, which is never stored. */
 export const PERSONAL_LABEL =
@@ -171,12 +171,10 @@ export const typeNamed = cached(findAttributeType);
 
 const nameOf = cached((key): { plain: string; role: Role | undefined; isSecretText: boolean } => {
 	const plain = key.toLowerCase().replace(/[-_@ ]/g, "");
-	// Home Assistant appends `_str` to the name of a text.
-	const stem = key.endsWith("_str") ? plain.slice(0, -"str".length) : plain;
-	const role = SECRET.test(stem)
+	const role = SECRET.test(plain)
 		? "secret"
 		: (ROLES.get(plain) ?? (IDENTIFIER.test(key) ? "envelope" : undefined));
-	return { plain, role, isSecretText: SECRET_TEXT.test(stem) };
+	return { plain, role, isSecretText: SECRET_TEXT.test(plain) };
 });
 
 /** Returns a field name in lower case and without separators, so that `Device_ID` equals `deviceId`. */

@@ -34,6 +34,14 @@ const SINCE = {
 	repeatedHeaders: "1.4",
 	/** A point of line protocol with the signal's newest timestamp replaces that sample, instead of being spaced after it. */
 	newestPoints: "1.4",
+	/** Line protocol keeps the tags and fields with the name of a secret, unless they hold a credential. */
+	allNames: "1.7",
+	/** A record in a list is named by its quantity, whatever the key of its value. */
+	namedRecords: "1.7",
+	/** A value whose unit contradicts the default of its signal's type is stored in a signal of its own. */
+	separateUnits: "1.7",
+	/** A table's columns with the same name are numbered, and a header as wide as the table can be a title. */
+	titledTables: "1.7",
 } as const satisfies Record<string, Release>;
 
 /**
@@ -74,10 +82,14 @@ export const RULES: Readonly<Record<Release, Rules>> = {
 	"1.2": rulesOf("1.2"),
 	"1.3": rulesOf("1.3"),
 	"1.4": rulesOf("1.4"),
+	"1.7": rulesOf("1.7"),
 };
 
 /** The release whose rules a new sensor gets. */
-export const CURRENT: Release = "1.4";
+export const CURRENT: Release = "1.7";
+
+/** The newest rules that the previous release knows. A new sensor gets them while that release can still run. */
+export const PREVIOUS: Release = "1.4";
 
 /** The rules for files. */
 export const FILE_RULES: Rules = rulesOf(CURRENT, "file");

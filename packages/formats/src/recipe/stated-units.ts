@@ -33,12 +33,14 @@ export function unitsIn(record: JsonRecord, outer: readonly StatedUnit[] = []): 
 
 const MAX_STATED = 64;
 
-/** Returns the field to which a plain `unit` refers: the record's value, or else its only number without a type. */
+/** Returns the field to which a plain `unit` refers: the record's value, or else its only number without another default unit. */
 function ownerOfUnit(record: JsonRecord, unit: string): string | undefined {
 	const keys = Object.keys(record).filter((key) => numberIn(record[key]) !== undefined);
 	const others = keys.filter((key) => roleOf(key, 0) === undefined && !TIME_NAMES.includes(plainName(key)));
 	const isOnly =
-		others.length === 1 && !typeNamed(others[0]!)?.unit && (isKnownUnit(unit) || unit.includes("/"));
+		others.length === 1 &&
+		(typeNamed(others[0]!)?.unit ?? unit) === unit &&
+		(isKnownUnit(unit) || unit.includes("/"));
 	return keys.find((key) => roleOf(key, 0) === "value") ?? (isOnly ? others[0] : undefined);
 }
 

@@ -8,6 +8,12 @@ import type { KnownLayout, TablePreamble } from "./table-layout.ts";
 /** Placeholder in a row of units for a column without a unit. */
 const NO_UNIT = /^(?:-|no[_ ]?units?)$/i;
 
+/** The words with which a Campbell logger says how it has processed a column. */
+const PROCESSING = /^(?:Smp|Avg|Min|Max|Tot|Std|WVc|TMn|TMx|SMM)$/;
+
+/** The index of a vector's element, as in `gyro[0]`, and a Campbell logger's marks for the time and the record number. */
+const NOT_A_UNIT = /^(?:\d+(?:[,:] ?\d+)*|[xyzXYZ]|TS|RN)$/;
+
 /** A column header followed by a unit: `Temp [°C]`, `Temp (°C)`. */
 const WITH_UNIT = /^(.*\S)\s*(?:\[([^\]]+)\]|\(([^()]+)\))$/;
 
@@ -55,8 +61,10 @@ export function titlesOf(
 	let units: readonly (string | null)[] = head.units ?? [];
 	const before = rows.at(-2);
 	// Campbell loggers give the time the unit "TS", and write a row of statistics below the units.
-	const unitsAt = rows.findIndex((row) => row[0] === "TS");
-	if (rows[unitsAt - 1]?.some(isTimeTitle)) [titles, units] = [rows[unitsAt - 1]!, rows[unitsAt]!];
+	const unitsAt = above.findIndex((row) => row[0] === "TS");
+	if (above[unitsAt - 1]?.some(isTimeTitle)) [titles, units] = [above[unitsAt - 1]!, above[unitsAt]!];
+	else if (before !== undefined && isProcessingRow(titles) && (titles.includes("Smp") || isUnitRow(titles)))
+		return titlesOf(above.slice(0, above.lastIndexOf(titles)), width, dataWidth, head);
 	else if (
 		before !== undefined &&
 		before.length === titles.length &&
@@ -68,25 +76,40 @@ export function titlesOf(
 		titles = before;
 	}
 	const named = titles.length === 0 && head.names !== null ? head.names : titles;
-	const seen = new Map<string, number>();
+	const numbered = numbering();
 	const result = { names: [] as string[], units: [] as (string | null)[] };
 	for (let index = 0; index < width; index++) {
 		const title = textOfCell((named[index] ?? "").trim());
 		const { name, unit } = head.units?.[index] ? { name: title, unit: null } : splitTitle(title);
-		const times = (seen.get(name) ?? 0) + 1;
-		seen.set(name, times);
-		result.names.push(name !== "" && times > 1 ? `${name} ${times}` : name);
+		result.names.push(numbered(name));
 		const below = unbracketed(units[index] ?? "");
-		result.units.push(unit ?? (below === "" || NO_UNIT.test(below) ? null : below));
+		result.units.push(unit ?? (below === "" || NO_UNIT.test(below) || NOT_A_UNIT.test(below) ? null : below));
 	}
 	return result;
+}
+
+/** Returns a function that appends a number to each name that it has had before. */
+export function numbering(): (name: string) => string {
+	const seen = new Map<string, number>();
+	return (name) => {
+		const times = (seen.get(name) ?? 0) + 1;
+		seen.set(name, times);
+		return name !== "" && times > 1 ? `${name} ${times}` : name;
+	};
 }
 
 /** Splits a header into its name and its unit. */
 export function splitTitle(title: string, rules: Rules = FILE_RULES): { name: string; unit: string | null } {
 	const [, plain, square, round] = WITH_UNIT.exec(title) ?? [];
 	const unit = square ?? (rules.unitsInParentheses && round !== undefined && isUnit(round) ? round : null);
-	return { name: unit === null ? title : plain!, unit };
+	if (unit === null) return { name: title, unit };
+	return { name: plain!, unit: NOT_A_UNIT.test(unit) ? null : unit };
+}
+
+/** Returns whether a row only names the processing of each column. On its own, `Min` may mean minutes. */
+function isProcessingRow(row: readonly string[]): boolean {
+	const words = row.filter((cell) => cell.trim() !== "");
+	return words.every((word) => PROCESSING.test(word)) && words.some((word) => word !== "Min");
 }
 
 const unitShare = (row: readonly string[]): number =>

@@ -81,6 +81,8 @@ export class ComponentReader {
 		const relation = relateUnits(unit, this.#unit);
 		// A vector's components can have different units, so assume that an incompatible unit refers to another component.
 		if (relation === "different") return this.#isScalar ? undefined : this.number(value);
+		// A percentage such as `%RH` is never a fraction.
+		if (relation === undefined && this.#unit === "%" && unit.includes("%")) return value;
 		// An unknown unit is treated as another spelling of the attribute's unit.
 		return relation === undefined ? this.number(value) : applyRelation(relation, value);
 	}

@@ -125,7 +125,7 @@ const columnSchema = z.strictObject({
 export const recipeSchema = z.strictObject({
 	version: z.literal(1),
 	rules: z
-		.enum(["1.0", "1.1", "1.2", "1.3", "1.4"])
+		.enum(["1.0", "1.1", "1.2", "1.3", "1.4", "1.7"])
 		.optional()
 		.describe("For messages, the release whose rules supply the absent parts."),
 	rows: rowsSchema.optional(),

@@ -54,34 +54,6 @@ describe("the lines of Home Assistant", () => {
 });
 
 describe("line protocol", () => {
-	it.each([
-		'm a=1,access_token=4711,access_token_str="a4711"',
-		'm picture=4711,picture_str="/api/image?size=2&token=a4711"',
-		'm url="/media/a.mp3?authSig=a4711"',
-		'm url="https://maps.example/map?key=AIzaSyD-4711_tSrke72PouQMnMX-a7eZSW0jkFM"',
-		'm url="https://a.example/?key=3f2a4711-9c1d-4e7b-8a55-0d6e2b7c91fa"',
-		'm url="https://a.example/b?X-Amz-Signature=9c1d4e7b8a550d6e4711"',
-		'm url="rtsp://admin:a4711@camera/1"',
-		`m data_str="{'api_key': 'a4711', 'url': '/a?token=a4711'}"`,
-		"m,url=http://a/b?token\\=a4711 a=1",
-	])("stores no secret of %s", async (line) => {
-		const device = new TestDevice();
-		await device.send("/write", line);
-		expect(device.signals).toHaveLength(1);
-		expect(JSON.stringify(device.signals)).not.toContain("4711");
-	});
-
-	it.each([
-		"https://a.example/?key=abc123",
-		"/chart?key=living_room_temperature_2&size=2",
-		"/search?key=Living%20room%20temperature",
-		"/score?key=C&time_signature=4/4&sig=2",
-	])("stores the ordinary text %s unchanged, with its number", async (text) => {
-		const device = new TestDevice();
-		await device.send("/write", `m page=1,page_str="${text}"`);
-		expect(device.signals.map(([, , , , values]) => values)).toEqual([[1], [text]]);
-	});
-
 	it("stores a text that follows one that looked like a number", async () => {
 		expect(await written(['m v="1.2"', 'm v="1.2.3"', 'm v="2"'])).toEqual([
 			"v null 1.2,null,2",

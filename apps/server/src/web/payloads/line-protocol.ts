@@ -1,6 +1,6 @@
-import { hash } from "node:crypto";
 import type { Readings } from "@sensocto/formats/messages";
 import {
+	addFields,
 	addPoint,
 	checkLines,
 	EntityLines,
@@ -8,13 +8,12 @@ import {
 	isEntityLine,
 	MAX_LINE,
 	PAYLOAD_LIMITS,
-	type Point,
 	parseLine,
 	unreadable,
-	withoutSecrets,
 } from "@sensocto/formats/messages";
-import { describeReceived, LIMITS, roundedTimestamp } from "@sensocto/protocol";
+import { describeReceived, roundedTimestamp } from "@sensocto/protocol";
 import { CompiledLines } from "./compiled-lines.ts";
+import { seriesId } from "./series-id.ts";
 import type { Content } from "./unpack.ts";
 
 /** Milliseconds per unit of a timestamp, by the `precision` parameter of InfluxDB 1 and 2. */
@@ -23,9 +22,6 @@ export const PRECISIONS = { n: 1e-6, ns: 1e-6, u: 1e-3, us: 1e-3, ms: 1, s: 1e3,
 const NEWLINE = 10;
 const QUOTE = 34;
 const BACKSLASH = 92;
-
-/** Length to which the id of a series is shortened, in bytes. It leaves room for a hash and for a user's suffix. */
-const SHORT_ID_BYTES = 180;
 
 /** Reading has stopped because it would take too long. */
 export class OverBudget extends Error {}
@@ -91,15 +87,15 @@ export function readLineProtocol(
 			);
 			continue;
 		}
-		const sensor = message.sensor(sensorId || seriesId(point, message));
+		const sensor = message.sensor(sensorId || seriesId(point, message.setupOf));
 		sensor.keepsTexts = true;
 		sensor.keepsTimes = true;
 		sensor.hasPoints = true;
 		const scope = flattener.scope(sensor, { parent: undefined, key: index });
-		const named = sensorId === "" ? { ...point, series: [] } : point;
+		const add = sensorId === "" ? addFields : addPoint;
 		const dated = { ...scope, time: timeOf(point.timestamp) };
 		const isEntity = sensorId === "" && isEntityLine(point);
-		const signals = isEntity ? entities.add(point, dated) : addPoint(named, flattener, dated);
+		const signals = isEntity ? entities.add(point, dated) : add(point, flattener, dated);
 		if (point.fields.every(([, value]) => typeof value !== "string")) compiled.add(line, sensor, signals);
 	}
 }
@@ -113,14 +109,4 @@ function endOfTexts(bytes: Buffer, from: number): number {
 		else if (bytes[at] === NEWLINE && (!isQuoted || at - from > MAX_LINE)) return at;
 	}
 	return bytes.length;
-}
-
-/** Returns the id of a series' sensor. If it would be too long or reveal a secret, a hash replaces that part. */
-function seriesId({ series }: Point, message: Readings): string {
-	const id = series.join("/");
-	const shown = withoutSecrets(id);
-	const fits = Buffer.byteLength(id) <= LIMITS.idBytes;
-	if (fits && (shown === id || !message.setupOf(id).isNew)) return id;
-	const { read } = new TextEncoder().encodeInto(shown, new Uint8Array(SHORT_ID_BYTES));
-	return `${shown.slice(0, read)}-${hash("sha256", id).slice(0, 16)}`;
 }

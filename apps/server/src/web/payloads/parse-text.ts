@@ -41,6 +41,9 @@ const OTHER_TEXT: readonly (readonly [RegExp, string])[] = [
 
 const PAIR = /^[^\s=,;&]+=/;
 
+/** Number of characters in which a text's last lines are looked for. */
+const LAST_LINES_LENGTH = 4_096;
+
 /**
  * Identifies a payload's format by its content, and parses it.
  *
@@ -55,13 +58,22 @@ export function parseText(text: string, { rows = {}, rules = CURRENT }: Partial<
 	const start = content.slice(0, 200);
 	const other = OTHER_FORMATS.find(([pattern]) => pattern.test(start));
 	if (other !== undefined) throw unreadable(other[1]);
-	if (PAIR.test(content.replace(/^[?&]+/, "")))
-		return { format: "json", value: readForm(content, RULES[rules]) };
+	const startsAsForm = PAIR.test(content.replace(/^[?&]+/, ""));
+	const form = (): Parsed => ({ format: "json", value: readForm(content, RULES[rules]) });
+	const hasHint = /^"?sep=[,;|\t"]+\r?\n/i.test(content);
+	if (startsAsForm && !hasHint && !(RULES[rules].titledTables && mayBeTitledTable(content))) return form();
 	checkLines(content);
 	if (isLineProtocol(content)) return { format: "lines" };
 	const table = readTable(content, rows, RULES[rules]);
 	if (table !== undefined) return { format: "table", table };
+	if (startsAsForm && !hasHint) return form();
 	throw unreadable(OTHER_TEXT.find(([pattern]) => pattern.test(start))?.[1] ?? "plain text");
+}
+
+/** Returns whether a text that starts like a form ends with two lines of a table, as it does below `site=north`. */
+function mayBeTitledTable(content: string): boolean {
+	const lines = content.slice(-LAST_LINES_LENGTH).split("\n");
+	return content.includes("\n") && lines.slice(-2).every((line) => !/[=&{}]/.test(line));
 }
 
 /** Parses one value as JSON, or returns the text if it is not JSON. @throws SensoctoError beyond a limit */

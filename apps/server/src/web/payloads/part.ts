@@ -50,7 +50,7 @@ export function payloadsPart(
 		clock,
 		mappings,
 		unrecognised,
-		recipesOf: (who) => senderRecipes(shared, who),
+		recipesOf: (who) => senderRecipes({ ...shared, gate: database.gate }, who),
 		attributesOf: (who) => knownAttributes(sensorIndex, who),
 	});
 	const scales = new SignalScales({

@@ -16,7 +16,9 @@ export function redact(text: string): string {
 	return (shown.length > MAX_SHOWN ? shown.slice(0, MAX_SHOWN) + HIDDEN : shown).toWellFormed();
 }
 
-const isSecretName = (value: unknown): boolean => typeof value === "string" && isSecret(value, "");
+/** Home Assistant appends `_str` to the name of a text. */
+const isSecretName = (value: unknown): boolean =>
+	typeof value === "string" && isSecret(value.replace(/_str$/, ""), "");
 
 function mentionsSecret(text: string): boolean {
 	return (

@@ -5,14 +5,14 @@ import { Attempt } from "../../../api/attempt.svelte.ts";
 import { recipeApi } from "../../../api/recipe-api.ts";
 import Problem from "../../../ui/problem.svelte";
 
-/** Switches a sensor between the rules of 1.3, which keep late lines with one timestamp, and those of 1.4. */
+/** Switches a sensor between the rules of 1.3, which keep late lines with one timestamp, and later ones. */
 const { id }: { id: string } = $props();
 
 const attempt = new Attempt();
 let recipe = $state.raw<Recipe | null>(null);
 
 const keepsLines = $derived(recipe?.rules === "1.3");
-const hasChoice = $derived((keepsLines || recipe?.rules === "1.4") && !recipe?.time?.exact);
+const hasChoice = $derived((recipe?.rules ?? "") >= "1.3" && !recipe?.time?.exact);
 
 async function load(): Promise<void> {
 	({ recipe } = await recipeApi.show(id));

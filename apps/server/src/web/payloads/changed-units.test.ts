@@ -1,0 +1,105 @@
+import { describe, expect, it } from "vitest";
+import { TestDevice } from "./testing/test-device.ts";
+
+const OLD = { version: 1, rules: "1.4", columns: {} } as const;
+
+async function sent(path: string, bodies: (string | object)[], device = new TestDevice()): Promise<string[]> {
+	for (const body of bodies) await device.send(path, body);
+	const signals = device.signals.filter(
+		([, id, , , values]) => !/_str$|^unit$/.test(id) && values.length > 0,
+	);
+	return signals.map(([, id, , unit, values]) => `${id} ${unit} ${JSON.stringify(values)}`);
+}
+
+const entity = (value, unit, kind = "") =>
+	`a.x,domain=sensor,entity_id=x device_class_str="${kind}",unit_of_measurement_str="${unit}",value=${value}`;
+
+describe("a stated percentage", () => {
+	it.each([
+		["/write", (value) => entity(value, "%", "humidity")],
+		["/a", (value) => ({ humidity: { value, unit: "%RH" } })],
+		["/a", (value) => ({ humidity: value, unit: "%" })],
+	])("is never a fraction: %#", async (path, body) => {
+		expect(await sent(path, [body(0.8), body(0.9)])).toEqual([expect.stringMatching(/ % \[0.8,0.9\]$/)]);
+	});
+});
+
+describe("a value in another unit", () => {
+	it.each([
+		["L", "gal"],
+		["MB", "GiB"],
+		["EUR", "USD"],
+		["kWh", "W"],
+	])("is stored apart and reported after %s has become %s", async (first, later) => {
+		const device = new TestDevice();
+		expect(await sent("/write", [entity(1, first), entity(2, later), entity(3, first)], device)).toEqual([
+			`value ${first} [1,3]`,
+			`value_in_${later} ${later} [2]`,
+		]);
+		expect(device.misfits).toEqual([expect.stringContaining(`are stored in "value in ${later}"`)]);
+	});
+
+	it.each([
+		["gas", "µg/m³", "ug/m3"],
+		["load", "W", "Watts"],
+		["flow", "L/min", "litres per minute"],
+		["light", "lux", "lx"],
+		["temperature", "°C", "Grad"],
+		["hr", "bpm", "count/min"],
+	])("stays in %s if %s is spelled %s", async (name, ...units) => {
+		const bodies = units.map((unit) => ({ [name]: { value: 60, unit } }));
+		expect(await sent("/a", bodies)).toEqual([`${name} ${units[0]} [60,60]`]);
+	});
+
+	it("is stored apart within one message", async () => {
+		const rows = ["ppm", "ppb"].map((unit, at) => ({ time: 1_800_000_000 + at, gas: { value: at, unit } }));
+		expect(await sent("/a", [rows])).toEqual(["gas ppm [0]", "gas_in_ppb ppb [1]"]);
+	});
+
+	const pressure = (value, unit) => ({ pressure: { value, unit } });
+
+	it("does not get the default unit of a new signal's type", async () => {
+		expect(await sent("/a", [pressure(1, "atm")])).toEqual(["pressure atm [1]"]);
+		expect(await sent("/a", [pressure(990, "hPa"), pressure(1, "atm")])).toEqual([
+			"pressure hPa [990]",
+			"pressure_in_atm atm [1]",
+		]);
+	});
+
+	it("stays in a signal that an earlier release may have labelled wrongly, and is reported", async () => {
+		const device = new TestDevice({ recipe: OLD }, [["a", "pressure", "pressure", "hPa"]]);
+		expect(await sent("/a", [pressure(1, "atm")], device)).toEqual(["pressure hPa [1]"]);
+		expect(device.misfits).toEqual(['"pressure" is labelled hPa, but the device states atm.']);
+	});
+
+	it("is converted to the unit with which the owner has corrected an assumed one", async () => {
+		const recipe = { ...OLD, columns: { temperature: { unit: "°F" } } };
+		const given = new Map([["temperature", { unit: "°F" }]]);
+		const device = new TestDevice({ recipe, given }, [["w/weather/x", "temperature", "temperature", "°C"]]);
+		device.recipes.set("w/weather/x", recipe);
+		const line = (value, unit) =>
+			`w,domain=weather,entity_id=x temperature=${value},temperature_unit_str="${unit}"`;
+		await sent("/write", [line(70, "°F"), line(20, "°C")], device);
+		expect(device.signals[0][4]).toEqual([70, 68]);
+	});
+});
+
+describe("a position", () => {
+	it.each([{ alt_unit: "ft" }, { units: { alt: "feet" } }, { unit: "ft" }])(
+		"has its altitude converted or kept apart with %o",
+		async (stated) => {
+			const device = new TestDevice();
+			await device.send("/a", { gps: { lat: 10, lon: 20, alt: 1_000, ...stated } });
+			expect(JSON.stringify(device.signals)).toMatch(/304\.8|"ft",\[1000\]/);
+		},
+	);
+
+	it("is stored as numbers if its latitude is out of range", async () => {
+		const device = new TestDevice();
+		expect(await sent("/a", [{ gps: { lat: 105_000_000, lon: 205_000_000 } }], device)).toEqual([
+			"gps_lat null [105000000]",
+			"gps_lon null [205000000]",
+		]);
+		expect(device.misfits).toEqual([expect.stringContaining("no position in degrees")]);
+	});
+});

@@ -1,0 +1,94 @@
+import { describe, expect, it } from "vitest";
+import { TestDevice } from "./testing/test-device.ts";
+
+const KEY = "9c1d4e7b8a550d6e4711";
+const OLD = { version: 1, rules: "1.4", columns: {} } as const;
+
+async function written(lines: string[], device = new TestDevice(), path = "/write"): Promise<string[]> {
+	for (const line of lines) await device.send(path, line);
+	return device.signals.map(([sensor, id, , , values]) => `${sensor} ${id} ${values}`);
+}
+
+describe("credentials in line protocol", () => {
+	it.each([
+		'm a=1,access_token=4711,access_token_str="a4711"',
+		'm a=1,password="a4711"',
+		`m a=1,token="${KEY}"`,
+		`m picture=4711,picture_str="/api/image?size=2&token=${KEY}"`,
+		`m url="/media/a.mp3?authSig=${KEY}"`,
+		'm url="https://maps.example/map?key=AIzaSyD-4711_tSrke72PouQMnMX-a7eZSW0jkFM"',
+		'm url="https://a.example/?key=3f2a4711-9c1d-4e7b-8a55-0d6e2b7c91fa"',
+		`m url="https://a.example/b?X-Amz-Signature=${KEY}"`,
+		'm url="rtsp://admin:a@4711@camera/1"',
+		'm url="http://camera/snap?usr=admin&pwd=a4711"',
+		`m,url=http://a/b?token\\=${KEY} a=1`,
+		"m,api_key=a4711 a=1",
+	])("hides and reports the credential in %s", async (line) => {
+		for (const path of ["/write", "/hub"]) {
+			const device = new TestDevice();
+			const signals = await written([line], device, path);
+			expect(signals).toEqual([expect.not.stringContaining("4711")]);
+			expect(device.misfits).toEqual([expect.stringContaining("password or key")]);
+		}
+	});
+
+	it.each([
+		"https://a.example/?key=abc123",
+		"GET /chart?key=living_room_CO2_level&size=2",
+		"/chart?key=livingRoomCO2Level",
+		"/search?key=Living%20room%20temperature",
+		"/price?token=BTC&auth=failed",
+		"http://host:8080?to=a@example.org",
+		"{'auth': 'ok', 'token': 'expired'}",
+	])("stores the text %s unchanged, with its number", async (text) => {
+		const device = new TestDevice();
+		expect(await written([`m page=1,page_str="${text}"`], device)).toEqual([
+			"m page 1",
+			`m page_str ${text}`,
+		]);
+		expect(device.misfits).toEqual([]);
+	});
+
+	it("stores ordinary fields whatever their names", async () => {
+		expect(await written(['m auth="ok",token_str="5 left",token=5,failed_password=3'])).toEqual([
+			"m auth ok",
+			"m token_str 5 left",
+			"m token 5",
+			"m failed_password 3",
+		]);
+	});
+
+	it.each(["token", "auth", "password"])("keeps the series apart that differ in the tag %s", async (tag) => {
+		const lines = [`m,${tag}=north a=1`, `m,${tag}=south a=2`, "m a=3"];
+		expect(await written(lines)).toHaveLength(3);
+		expect(await written(lines, new TestDevice(), "/hub")).toHaveLength(3);
+	});
+
+	it("continues a sensor of an earlier release, and reports what it lacks", async () => {
+		const device = new TestDevice();
+		device.recipes.set("m", OLD);
+		expect(await written(['m,token=abc a=1,pass="b",pass_str="c"'], device)).toEqual([
+			"m a 1",
+			"m pass_str c",
+		]);
+		expect(device.misfits).toEqual([
+			expect.stringContaining('tag "token"'),
+			expect.stringContaining('"pass"'),
+		]);
+	});
+
+	it.each(["m//c?key=hall_CO2_level_sensor", "m//c?key=…-f0df6dd047b78a99"])(
+		"keeps feeding the sensor %s",
+		async (id) => {
+			const device = new TestDevice();
+			device.recipes.set(id, OLD);
+			expect(await written(["m,url=/c?key\\=hall_CO2_level_sensor a=1"], device)).toEqual([`${id} a 1`]);
+		},
+	);
+});
+
+it("reports a secret in JSON to the owner", async () => {
+	const device = new TestDevice();
+	expect(await written(['{"a": 1, "token": "b"}'], device, "/hub")).toEqual(["hub a 1"]);
+	expect(device.misfits).toEqual(['"token" is not stored, because it may hold a password or key.']);
+});

@@ -1,0 +1,83 @@
+import { describe, expect, it } from "vitest";
+import { TestDevice } from "./testing/test-device.ts";
+
+const OLD = { recipe: { version: 1, rules: "1.4" } } as const;
+
+async function posted(bodies: (string | object)[], device = new TestDevice()): Promise<string[]> {
+	for (const body of bodies) await device.send("/a", body);
+	return device.signals.map(([, id, , , values]) => `${id} ${values}`);
+}
+
+describe("a posted table", () => {
+	const TABLE = "timestamp,level,flow\n2027-01-15T07:00:00Z,1.5,3\n2027-01-15T07:10:00Z,2.5,4\n";
+	const SIGNALS = ["level 1.5,2.5", "flow 3,4"];
+	const TITLES = [
+		"Pump,,\n",
+		"Pump\n",
+		"sep=,\n",
+		'"sep=,"\r\n',
+		"sep=,\nPump,,\n,,\n",
+		"Pump,,\nSite,North,\n",
+	];
+
+	it.each(TITLES)("is read below %j, also for a sensor of an earlier release", async (title) => {
+		expect(await posted([title + TABLE])).toEqual(SIGNALS);
+		expect(await posted([title + TABLE], new TestDevice(OLD))).toEqual(SIGNALS);
+	});
+
+	it.each(["Pump,North,Well\n", "Date,2027-01-15,\n", "Pump,,\nExported,2027-01-15,\n", "site=north\n"])(
+		"is read below %j",
+		async (title) => expect(await posted([title + TABLE])).toEqual(SIGNALS),
+	);
+
+	it.each(["Pump;\nlevel;flow\n1,5;3\n", "sep=|\nlevel|flow\n1.5|3\n"])(
+		"needs no dates in %j",
+		async (text) => expect(await posted([text])).toEqual(["level 1.5", "flow 3"]),
+	);
+
+	it("keeps every element of a vector, without a unit", async () => {
+		const device = new TestDevice();
+		expect(await posted(["q[0],q[1]\n5,6\n"], device)).toEqual(["q 5", "q_2 6"]);
+		expect(device.signals.map(([, , , unit]) => unit)).toEqual([null, null]);
+	});
+
+	it("is not confused with a form whose value has several lines", async () => {
+		expect(await posted(["note=a\nb\nc"])).toEqual(["note a\nb\nc"]);
+	});
+});
+
+describe("records that name their quantity", () => {
+	it.each([
+		(type, value) => ({ measurementId: "4097", measurementValue: value, type }),
+		(type, value) => ({ type, value }),
+		(type, value) => ({ quantity: type, note: `${type} probe`, value }),
+		(type, value) => ({ sensorType: type, data: value }),
+	])("keep their signals in any order and any group: %#", async (record) => {
+		const [wind, rain] = [record("wind", 1), record("rain", 2)];
+		const lists = [[wind, rain], [rain, wind], [rain], [[rain], [wind]], [[], [wind, rain]]];
+		const signals = await posted(lists.map((m) => ({ m })));
+		expect(signals.filter((each) => / [12]/.test(each))).toEqual([
+			expect.stringMatching(/^m_wind\w* 1,1,1,1$/),
+			expect.stringMatching(/^m_rain\w* 2,2,2,2,2$/),
+		]);
+	});
+
+	const reading = (type, measurementValue, rest = {}) => ({ type, measurementValue, ...rest });
+
+	it("are numbered if a name repeats", async () => {
+		const m = [[reading("soil", 1)], [reading("soil", 2)]];
+		expect(await posted([{ m }])).toEqual(["m_soil 1", "m_soil_2 2"]);
+	});
+
+	it("are told apart if they have times, also at the top level", async () => {
+		const m = ["wind", "rain", "wind"].map((type, at) => reading(type, at, { time: 1_799_999_000 + at }));
+		expect(await posted([{ m }])).toEqual(["m_wind 0,2", "m_rain 1"]);
+		expect(await posted([m])).toEqual(["wind 0,2", "rain 1"]);
+	});
+
+	it("keep their positions in a sensor of an earlier release", async () => {
+		expect(await posted([{ m: [reading("wind", 1)] }], new TestDevice(OLD))).toEqual([
+			"m_1_measurementValue 1",
+		]);
+	});
+});

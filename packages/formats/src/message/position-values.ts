@@ -1,0 +1,34 @@
+import { isUnit, type JsonRecord } from "@sensocto/protocol";
+import { roleOf } from "../recipe/names.ts";
+import { type StatedUnit, unitAmong, unitsIn } from "../recipe/stated-units.ts";
+import { isNumeric, numberIn } from "./field-values.ts";
+
+/** The members of a position that are not coordinates, each with the word for its quantity. */
+const MEASURES: readonly (readonly [keys: RegExp, quantity: string])[] = [
+	[/^(?:alt|altitude|ele)$/, "altitude"],
+	[/^accuracy$/, "distance"],
+	[/^speed$/, "speed"],
+];
+
+/** Returns whether a latitude and a longitude can be degrees. Some devices count longitudes from 0 to 360. */
+export const areDegrees = (latitude: number, longitude: number): boolean =>
+	!(Math.abs(latitude) > 90 || Math.abs(longitude) > 360);
+
+/** Returns whether the coordinates of a position are out of range, as they are in units of 10⁻⁷ degrees. */
+export function isOffGlobe(position: object): boolean {
+	const coordinate = (role: string): number =>
+		numberIn(Object.entries(position).find(([key]) => roleOf(key, 0) === role)?.[1]) ?? 0;
+	return !areDegrees(coordinate("latitude"), coordinate("longitude"));
+}
+
+/** Appends the units that neighbours state to the members of a position, so that the channel converts them. */
+export function withStatedUnits(value: JsonRecord, outer: readonly StatedUnit[] | undefined): JsonRecord {
+	if ((value.latitude ?? value.lat) === undefined) return value;
+	const units = unitsIn(value, outer);
+	const members = Object.entries(value).map(([key, member]) => {
+		const quantity = MEASURES.find(([keys]) => keys.test(key))?.[1];
+		const unit = quantity && isNumeric(member) ? unitAmong(units, key, quantity) : undefined;
+		return [key, unit && isUnit(unit) ? `${member} ${unit}` : member];
+	});
+	return Object.fromEntries(members);
+}
