@@ -99,6 +99,7 @@ const starting: Story = async ({ host, member, roomId }) => {
 	});
 	await member.caller.patch(`${at}/annotations/${note.annotation.id}`, { text: "There" });
 	await member.caller.unmeasured.delete(`${at}/annotations/${note.annotation.id}`);
+	await member.caller.delete(`/api/sensors/${member.belt}/notes`);
 	await host.caller.patch(guided, { ended: true });
 	await host.caller.delete(guided);
 	const { session: practice } = await member.caller.post("/api/practice", { name: "Practice", plan: PLAN });

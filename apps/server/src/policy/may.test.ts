@@ -173,6 +173,11 @@ describe("notes and guided sessions", () => {
 		expect([whoMay("see", about), whoMay("change", about)]).toEqual(["author", "host author"]);
 	});
 
+	it("a sensor's owner can delete any note about it, but reads no private one", () => {
+		const about = { ...note, audience: "author", sensor: sensor({ owner: "stranger" }) } as const;
+		expect([whoMay("see", about), whoMay("change", about)]).toEqual(["author", "author stranger"]);
+	});
+
 	it("an author who has become a viewer cannot delete their note", () => {
 		expect(whoMay("change", { ...note, authorId: "viewer" })).toBe("host");
 	});

@@ -1,5 +1,6 @@
 import { isLiveForAdmins, rangesForAdmins, wasStopped } from "./admins.ts";
 import {
+	clipRanges,
 	coveredBy,
 	grantsFor,
 	isIndivisible,
@@ -13,9 +14,11 @@ import {
 	withheldRanges,
 } from "./grants.ts";
 import { actorOf, type Identity, isAdmin, type Person, personOf, readerOf } from "./identity.ts";
+import { ALL_READERS, audiencesOf, sharedOnlyIn } from "./notes.ts";
 import { pairingAllows } from "./pairing.ts";
 import {
 	type NoteResource,
+	type NoteTimes,
 	type PlanResource,
 	type ProfileResource,
 	type Resource,
@@ -34,6 +37,7 @@ import {
 	type RoomResource,
 	roleIn,
 } from "./rooms.ts";
+import { isInAudience, termsOf } from "./sharing.ts";
 
 /**
  * An action to authorise: view a resource, send data to it, modify it, or a room-specific action.
@@ -177,6 +181,40 @@ export function mayConsent(who: Identity, sensor: SensorResource, includesPast: 
 export function mayEditNote(who: Identity, personId: string, note: NoteResource): boolean {
 	if (note.sensor === undefined || note.authorId !== personId || isRestricted(who)) return false;
 	return may(who, "see", note) && may(who, "change", note);
+}
+
+/**
+ * Returns the ids of the rooms that an author's shared note about a sensor reaches from the lobby: those of the author's
+ * rooms that show them the sensor. The note of an author who depends on no room reaches {@link ALL_READERS}.
+ */
+export function reachOfNote(author: Identity, sensor: SensorResource): readonly string[] {
+	if (!may(author, "see past", sensor)) return [];
+	const person = actorOf(author);
+	if (person === null || sensor.visibility === "public" || owns(person, sensor)) return ALL_READERS;
+	const member: Person = { ...person, role: "user" };
+	const roomIds = audiencesOf(sensor)
+		.filter((room) => roleIn(person, room) !== undefined)
+		.map(({ id }) => id)
+		.filter((id) => mayWithSensor(member, "see past", sharedOnlyIn(sensor, [id])));
+	return roomIds.length > 0 ? roomIds : ALL_READERS;
+}
+
+/** Whether a sensor is shared with a caller for the time that an annotation marks, or in which it was written. */
+export function readsAnnotatedTime(who: Identity, sensor: SensorResource, times: NoteTimes): boolean {
+	const reader = readerOf(who);
+	return may(who, "see past", sensor) && (reader === null || readsTimes(reader, sensor, times));
+}
+
+/** Whether a caller is a room's host, or is in its live audience and sees all of its sensors. */
+export function seesSignalsOf(
+	who: Identity,
+	room: RoomResource,
+	sensors: readonly SensorResource[],
+): boolean {
+	if (may(who, "change", room)) return true;
+	const person = personOf(who);
+	if (person === null || !isInAudience(person, termsOf(room).live, room)) return false;
+	return sensors.every((sensor) => may(who, "see", sensor));
 }
 
 /** Whether a caller may remove a member from a room. The owner can never be removed. */
@@ -361,16 +399,41 @@ function grantedRanges(
 	return mergeRanges(ranges);
 }
 
-/** The author and the hosts may delete a note that they can read. */
-function mayWithNote(
-	person: Person,
-	action: Action,
-	{ audience, authorId, room, sensor }: NoteResource,
-): boolean {
+/** The author and the hosts may delete a note that they can read. A sensor's owner may delete any note about it. */
+function mayWithNote(person: Person, action: Action, note: NoteResource): boolean {
+	const { audience, authorId, room, sensor } = note;
+	if (action === "change" && sensor !== undefined && mayPerson(person, "change", sensor)) return true;
 	if (!mayInRoom(person, action === "see" ? "see" : "take part", room)) return false;
 	const isAuthor = authorId === person.id;
 	const isHost = mayInRoom(person, "change", room);
 	if (!isAuthor && (audience === "author" || (audience === "hosts" && !isHost))) return false;
 	if (action !== "see") return isAuthor || isHost;
-	return sensor === undefined || mayWithSensor(person, "see past", sensor);
+	if (sensor === undefined) return true;
+	if (isAuthor || owns(person, sensor)) return mayWithSensor(person, "see past", sensor);
+	return isReachedBy(person, note, sensor);
+}
+
+/** A note about a sensor reaches only the people who read the sensor through the rooms for which it was written. */
+function isReachedBy(person: Person, { reach, room }: NoteResource, sensor: SensorResource): boolean {
+	if (room.isLobby === true)
+		return reach !== undefined && readsTimes(person, sharedOnlyIn(sensor, reach.roomIds), reach.times);
+	const shared = sensor.visibility === "public" ? sensor : sharedOnlyIn(sensor, [room.id]);
+	return mayWithSensor(person, "see past", shared);
+}
+
+function readsTimes(person: Person, sensor: SensorResource, times: NoteTimes): boolean {
+	const live = mayWithSensor(person, "see", sensor) ? liveGrantsFor(person, sensor) : [];
+	const overlaps = ({ from, to }: ReadableRange, offsetMs?: number): boolean => {
+		const ranges = [
+			...rangesFor(person, sensor, offsetMs),
+			...live.flatMap((grant) => coveredBy(grant, offsetMs)),
+		];
+		return clipRanges(ranges, { from: from - (offsetMs ?? 0), to: to - (offsetMs ?? 0) }).length > 0;
+	};
+	const { annotated, clockOffsetMs, writtenAt } = times;
+	// Grants follow a shift only in device time.
+	const isShifted = grantsFor(person, sensor).some(({ shifted }) => shifted !== undefined);
+	return (
+		overlaps({ from: writtenAt, to: writtenAt }) || overlaps(annotated, isShifted ? clockOffsetMs : undefined)
+	);
 }

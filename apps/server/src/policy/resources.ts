@@ -44,6 +44,16 @@ export interface NoteResource {
 	readonly room: RoomResource;
 	/** The sensor that it is about, if any. */
 	readonly sensor?: SensorResource;
+	/** For a note about a sensor in the lobby. Without it, the note reaches only its author and the sensor's owner. */
+	readonly reach?: { readonly roomIds: readonly string[]; readonly times: NoteTimes };
+}
+
+/** The server times of an annotation, in ms. */
+export interface NoteTimes {
+	readonly annotated: ReadableRange;
+	readonly writtenAt: number;
+	/** Server time minus device time. It is set if the annotation moves with a shift of its sensor's samples. */
+	readonly clockOffsetMs?: number | undefined;
 }
 
 /** A guided session. Seeing it gives access to its name and phases, but not to its sensors. */

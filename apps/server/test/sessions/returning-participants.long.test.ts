@@ -297,6 +297,19 @@ it("moves a guest's rooms, sensors and annotations to an account, whose deletion
 	expect((await host.ok("GET", `${room.path}/annotations`)).annotations).toEqual([]);
 });
 
+it("lets an account edit and delete what it has written as a guest", async () => {
+	const { browser, guest, room, sensor } = await participant();
+	const add = async (sensor_id) =>
+		(await guest.ok("POST", `${room.path}/annotations`, { at: 1, sensor_id })).annotation.id;
+	const [note, mark] = [await add(sensor), await add(null)];
+	const user = await register(rig.server, "author@example.org");
+	for (const [name, value] of browser.cookies) user.cookies.set(name, value);
+	await user.post("/api/me/merge-guest");
+	expect((await user.send("PATCH", `${room.path}/annotations/${note}`, { text: "Mine" })).status).toBe(200);
+	expect((await user.get("/api/me/export")).body.annotations).toMatchObject([{ data: { text: "Mine" } }]);
+	expect((await user.send("DELETE", `${room.path}/annotations/${mark}`)).status).toBe(200);
+});
+
 it("deletes a guest's data on request", async () => {
 	const { browser, guest, room, sensor } = await participant();
 	await guest.ok("POST", `${room.path}/annotations`, { at: 1 });

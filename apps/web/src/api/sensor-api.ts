@@ -95,6 +95,7 @@ export const sensorApi = {
 		const query = new URLSearchParams(Object.entries(range).map(([key, value]) => [key, String(value)]));
 		return rest.request(at(id, `/samples?${query}`), { method: "DELETE" });
 	},
+	removeNotes: (id: string) => rest.request(at(id, "/notes"), { method: "DELETE" }),
 	shiftSamples: (id: string, body: SampleRange & { by_ms: number }) =>
 		rest.request(at(id, "/samples/shift"), { method: "POST", body }),
 	rescaleSamples: (id: string, body: SampleRange & Scale) =>

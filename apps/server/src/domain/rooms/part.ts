@@ -202,6 +202,7 @@ export function roomsPart(
 		for (const [room] of sensorIndex.ownership.resource(sensorId).rooms) attached.check(room.id);
 	});
 	const notePermissions = new AnnotationPermissions({
+		clockOffsetOf: (id) => sensorIndex.registry.lookup(id)?.clockOffsetMs ?? 0,
 		identityOf: (id) => accounts.roles.identityOf(id),
 		ownership: sensorIndex.ownership,
 		secret: accounts.secret,

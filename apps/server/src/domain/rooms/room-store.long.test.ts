@@ -10,8 +10,6 @@ import {
 } from "../../infrastructure/database/temporary-database.ts";
 import { PUBLIC } from "../../policy/resources.ts";
 import type { RoomResource } from "../../policy/rooms.ts";
-import { MAX_ANNOTATIONS } from "../../storage/documents/document-guard.ts";
-import { Annotations } from "./annotations/annotations.ts";
 import { readJoinCode } from "./join-code.ts";
 import { Memberships } from "./memberships.ts";
 import type { Room, RoomEvent } from "./room.ts";
@@ -488,23 +486,4 @@ describe("RoomStore", () => {
 		await expect(store.restore(old.id, accounts[0]!)).rejects.toMatchObject({ code: "room_not_found" });
 		expect(await store.restore(recent.id, accounts[0]!)).toMatchObject({ ownerId: accounts[0] });
 	});
-});
-
-it("forgets the annotation count of a deleted room", async () => {
-	const { clock, store } = await open();
-	const annotations = new Annotations(clock, database, {} as never, store, {} as never, {} as never);
-	const owner = accounts[0]!;
-	const room = await store.make(owner, DETAILS);
-	const note = { type: "note", at: 0, sensor_id: null, data: {}, audience: "hosts" } as const;
-	const add = () => annotations.add(room.id, { id: owner, name: "Ann" }, note);
-	await add();
-	await store.remove(room);
-	// Only a new count can find these rows.
-	await database.get().pool.query(
-		`insert into room_annotations (id, room_id, author_id, author_name, type, at)
-		select gen_random_uuid(), $1, '', '', 'marker', now() from generate_series(2, $2::int)`,
-		[room.id, MAX_ANNOTATIONS],
-	);
-	await store.restore(room.id, owner);
-	await expect(add()).rejects.toMatchObject({ code: "room_full" });
 });

@@ -116,6 +116,7 @@ import { courseHistoryMigration } from "./migrations/0581-course-history.ts";
 import { signalSourcesMigration } from "./migrations/0590-signal-sources.ts";
 import { upgradeGateOf17Migration } from "./migrations/0600-upgrade-gate.ts";
 import { sharedSignalsMigration } from "./migrations/0610-shared-signals.ts";
+import { sensorNotesMigration } from "./migrations/0635-sensor-notes.ts";
 import { derivedSourcesMigration } from "./migrations/0645-derived-sources.ts";
 
 /** Migrations by name. */
@@ -248,5 +249,6 @@ export const MIGRATIONS: Migrations = {
 	"0590-signal-sources": { ...signalSourcesMigration, isCompatible: true },
 	"0600-upgrade-gate": { ...upgradeGateOf17Migration, isCompatible: true },
 	"0610-shared-signals": { ...sharedSignalsMigration, isCompatible: true },
+	"0635-sensor-notes": { ...sensorNotesMigration, isCompatible: true },
 	"0645-derived-sources": { ...derivedSourcesMigration, isCompatible: true },
 };

@@ -80,7 +80,8 @@ async function merge(context: GuestMergeContext, guestId: string, user: User): P
 	});
 	await sql`
 		with notes as (
-			update room_annotations set author_id = ${user.id} where author_id = ${guestId} and audience <> 'room'
+			update room_annotations set author_id = ${user.id}
+			where author_id = ${guestId} and (audience <> 'room' or sensor_id is not null)
 		), files as (
 			update blob_refs set uploader_id = ${user.id} where uploader_id = ${guestId}
 		), actions as (

@@ -5,6 +5,8 @@ import type { Me } from "../../accounts/me.ts";
 import type { Annotations } from "../../domain/rooms/annotations/annotations.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
+import { may } from "../../policy/may.ts";
+import type { AuditLog } from "../../storage/audit/audit-log.ts";
 import type { RoomViews } from "../../web/rooms/room-views.ts";
 import { instant } from "../history/instant.ts";
 import { sensorParams } from "../sensors/sensor-routes.ts";
@@ -12,12 +14,15 @@ import { roomParams } from "./room-routes.ts";
 
 interface AnnotationRoutesContext {
 	readonly annotations: Annotations;
+	readonly audit: Pick<AuditLog, "record">;
 	readonly me: Me;
 	readonly store: RoomStore;
 	readonly views: Pick<RoomViews, "nameIn" | "sees">;
 }
 
 const tags = ["rooms"];
+
+const DELETION = "delete an annotation";
 
 const moment = z.union([z.number().min(0).max(LIMITS.timestampMs), instant]);
 
@@ -46,7 +51,7 @@ const rangeOf = ({ from = 0, to = LIMITS.timestampMs }: z.infer<typeof rangeQuer
 /** Routes for annotations, which appear on the plots of everyone in the room. */
 export async function annotationRoutes(
 	app: TypedApp,
-	{ annotations, me, store, views }: AnnotationRoutesContext,
+	{ annotations, audit, me, store, views }: AnnotationRoutesContext,
 ): Promise<void> {
 	app.get(
 		"/api/rooms/:id/annotations",
@@ -153,7 +158,8 @@ export async function annotationRoutes(
 	app.delete(
 		"/api/rooms/:id/annotations/:annotation",
 		{
-			config: { permission: "room:take part", audit: "delete an annotation" },
+			// The owner of the annotation's sensor needs no access to the room.
+			config: { permission: "platform:see", audit: { inHandler: DELETION } },
 			schema: {
 				summary: "Delete an annotation",
 				tags,
@@ -161,8 +167,13 @@ export async function annotationRoutes(
 				response: { 200: doneSchema },
 			},
 		},
-		async ({ identity, params }) => {
-			await annotations.remove(identity, store.get(params.id).id, params.annotation);
+		async ({ identity, params: { annotation, id } }) => {
+			const room = store.get(id);
+			await annotations.remove(identity, id, annotation).catch((error: unknown) => {
+				if (!may(identity, "see", room)) throw new SensoctoError("room_not_found", { room_id: id });
+				throw may(identity, "take part", room) ? error : new SensoctoError("forbidden");
+			});
+			audit.record(identity, { action: DELETION, entity: "rooms", entityId: id, changes: { annotation } });
 			return { ok: true };
 		},
 	);

@@ -1,5 +1,5 @@
 import { LOBBY_ROOM_ID } from "@sensocto/protocol";
-import { type SensorNoteList, sensorNoteListSchema } from "@sensocto/protocol/schemas";
+import { doneSchema, type SensorNoteList, sensorNoteListSchema } from "@sensocto/protocol/schemas";
 import type { Me } from "../../accounts/me.ts";
 import type { Sessions } from "../../domain/recordings/sessions/sessions.ts";
 import type { Annotations } from "../../domain/rooms/annotations/annotations.ts";
@@ -7,21 +7,21 @@ import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
-import { may } from "../../policy/may.ts";
+import { may, reachOfNote } from "../../policy/may.ts";
 import { sensorParams } from "./sensor-routes.ts";
 
 interface NoteRoutesContext {
-	readonly annotations: Pick<Annotations, "notesOf">;
+	readonly annotations: Pick<Annotations, "notesOf" | "removeAbout">;
 	readonly me: Pick<Me, "view">;
 	readonly ownership: Pick<Ownership, "resource">;
 	readonly sessions: Pick<Sessions, "attendedBy">;
-	readonly store: Pick<RoomStore, "resource">;
+	readonly store: Pick<RoomStore, "find" | "resource">;
 }
 
 /** Number of a sensor's newest sessions whose phases are listed. */
 const MAX_SESSIONS = 100;
 
-/** Registers the route that lists what people have marked on a sensor's time axis. */
+/** Registers the routes that list and delete what people have marked on a sensor's time axis. */
 export function noteRoutes(app: TypedApp, context: NoteRoutesContext): void {
 	const { annotations, me, ownership, sessions, store } = context;
 
@@ -52,6 +52,27 @@ export function noteRoutes(app: TypedApp, context: NoteRoutesContext): void {
 			may_add:
 				may(identity, "take part", store.resource(LOBBY_ROOM_ID)) &&
 				may(identity, "see", ownership.resource(id)),
+			shared_in: reachOfNote(identity, ownership.resource(id))
+				.filter((roomId) => roomId !== LOBBY_ROOM_ID)
+				.flatMap((roomId) => store.find(roomId)?.details.name ?? []),
 		}),
+	);
+
+	app.delete(
+		"/api/sensors/:id/notes",
+		{
+			config: { permission: "sensor:change", audit: "delete all notes" },
+			schema: {
+				summary: "Delete all notes about a sensor",
+				description: "Includes other people's private notes, and those in rooms that the caller cannot see.",
+				tags: ["sensors"],
+				params: sensorParams,
+				response: { 200: doneSchema },
+			},
+		},
+		async ({ params: { id } }) => {
+			await annotations.removeAbout(id);
+			return { ok: true };
+		},
 	);
 }

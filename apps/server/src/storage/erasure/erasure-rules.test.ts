@@ -31,7 +31,7 @@ const DELETED_WITH_ROW: Record<string, string> = {
 	practice_plans: "plan",
 	recordings: "name phases",
 	removals: "attribute_id",
-	room_annotations: "data author_name",
+	room_annotations: "data author_name shared_in",
 	room_guests: "guest_id blocked_code practice_grants",
 	room_memberships: "practice_grants",
 	room_departures: "blocked_code",

@@ -140,8 +140,9 @@ export class RoomChannel implements Channel, Attendee {
 	annotationChanged(event: AnnotationEvent): void {
 		const { isLive, views } = this.#context;
 		if (!isLive) return;
-		const { annotation, kind } = event;
-		if (!views.seesAnnotation(this.#socket.connection.identity, this.#room, annotation)) return;
+		const { annotation, kind, sharedIn } = event;
+		if (!views.seesAnnotation(this.#socket.connection.identity, this.#room, { ...annotation, sharedIn }))
+			return;
 		if (kind === "added") this.#socket.push("annotation_added", annotation);
 		else this.#socket.push("annotation_removed", { id: annotation.id });
 	}

@@ -1,7 +1,8 @@
-import type { Annotation, RoomRole, RoomView, SensorSummary } from "@sensocto/protocol";
+import type { RoomRole, RoomView, SensorSummary } from "@sensocto/protocol";
 import type { ResponseBody, roomSensorSchema } from "@sensocto/protocol/schemas";
 import type { Ref } from "@sensocto/supervision";
 import type { AnnotationPermissions } from "../../domain/rooms/annotations/annotation-permissions.ts";
+import type { NoteAccess } from "../../domain/rooms/annotations/annotation-rows.ts";
 import { ANONYMOUS_GUEST, type RoomPerson } from "../../domain/rooms/live/presence.ts";
 import type { Room } from "../../domain/rooms/room.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
@@ -93,7 +94,7 @@ export class RoomViews {
 		return may(who, "see", this.#context.ownership.resource(sensorId));
 	}
 
-	seesAnnotation(who: Identity, room: Room, note: Annotation): boolean {
+	seesAnnotation(who: Identity, room: Room, note: NoteAccess): boolean {
 		return this.#context.notePermissions.allows(who, "see", room.id, note);
 	}
 

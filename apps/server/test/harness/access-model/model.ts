@@ -97,6 +97,9 @@ export interface ModelNote {
 	readonly audience: "room" | "hosts" | "author";
 	readonly sensor: string | undefined;
 	readonly step: number;
+	/** The rooms to which a note in the lobby is limited, if any. */
+	readonly sharedIn?: readonly ModelRoom[] | undefined;
+	isDeleted?: boolean;
 }
 
 /** One of a person's names. */
@@ -380,9 +383,43 @@ export class AccessModel {
 		return this.sees(name, sensor) || this.readsAny(name, sensor);
 	}
 
-	readsNote(name: string, { audience, author, room, sensor }: ModelNote): boolean {
-		if (room !== "lobby" && !this.seesRoom(name, room)) return false;
-		if (sensor !== undefined && !this.knows(name, sensor)) return false;
+	/** Returns the rooms to which a person's shared note in the lobby is limited, if any. */
+	roomsOfNote(author: string, sensor: string): ModelRoom[] | undefined {
+		const { owner, visibility } = this.sensors.get(sensor)!;
+		if (author === owner || visibility === "public") return undefined;
+		const rooms = this.rooms.filter((room) => room.roles.has(author) && this.#readsIn(author, sensor, room));
+		return rooms.length > 0 ? rooms : undefined;
+	}
+
+	/** Whether one room shows a person a step of a sensor, or any step. */
+	#readsIn(name: string, sensor: string, room: ModelRoom, step?: number): boolean {
+		const steps = step === undefined ? Array.from({ length: this.step + 1 }, (_, each) => each) : [step];
+		const practice = this.practice.get(sensor);
+		const shared = room.sharedPractice.get(this.sensors.get(sensor)!.owner);
+		if (practice?.isHidden === false && this.seesRoom(name, room) && room.isHost(name))
+			if (steps.some((each) => practice.steps.has(each) && shared?.steps.has(each))) return true;
+		if (!this.#counts(room, sensor)) return false;
+		const { consent, covered, openedAt = Number.POSITIVE_INFINITY } = room.shares.get(sensor)!;
+		const seesLive = room.reaches(name, "live", consent.live);
+		return steps.some(
+			(each) => (seesLive && each >= openedAt) || room.reaches(name, "history", covered.get(each)),
+		);
+	}
+
+	/** Whether a note about a sensor was written for a room through which a person reads the sensor. */
+	#isReached(name: string, sensor: string, { author, room, sharedIn, step }: ModelNote): boolean {
+		const { owner, visibility } = this.sensors.get(sensor)!;
+		if (name === author || name === owner || this.isAdmin(name)) return true;
+		if (room !== "lobby") return visibility === "public" || this.#readsIn(name, sensor, room);
+		if (sharedIn === undefined && this.reads(name, sensor, step)) return true;
+		return (sharedIn ?? this.rooms).some((each) => this.#readsIn(name, sensor, each, step));
+	}
+
+	readsNote(name: string, note: ModelNote): boolean {
+		const { audience, author, isDeleted, room, sensor } = note;
+		if (isDeleted || (room !== "lobby" && !this.seesRoom(name, room))) return false;
+		if (sensor !== undefined && !(this.knows(name, sensor) && this.#isReached(name, sensor, note)))
+			return false;
 		if (audience === "room" || author === name || this.isAdmin(name)) return true;
 		return audience === "hosts" && room !== "lobby" && room.isHost(name);
 	}

@@ -135,6 +135,7 @@ export function operations(world: World, { index, name, sensor }: Choice) {
 			kind: "note",
 			author: name,
 			room: "lobby",
+			sharedIn: model.roomsOfNote(name, sensor),
 			audience,
 			sensor,
 			step: model.step,
@@ -431,6 +432,13 @@ export function operations(world: World, { index, name, sensor }: Choice) {
 		"write a private note": () => annotate("author"),
 		"write a note about the sensor": () => annotate("room", sensor),
 		"share a note in the viewer": () => noteInViewer("author", "room"),
+		"delete the sensor's notes": () => ({
+			request: [by, "DELETE", `${sensorPath}/notes`],
+			allowed: name === state.owner || person.isAdmin,
+			apply: () => {
+				for (const [, note] of markers.notes()) if (note.sensor === sensor) note.isDeleted = true;
+			},
+		}),
 		"hide a note in the viewer": () => noteInViewer("room", "author"),
 		record: () =>
 			name !== GUEST && {

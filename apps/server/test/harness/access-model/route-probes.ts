@@ -150,7 +150,9 @@ export function probesFor(world: World, name: string): Probe[] {
 		if (route.permission.startsWith("operations:") && route.method === "GET")
 			return fill(route, known).map((probe, index) => ({ ...probe, isSecondary: index > 0 }));
 		if (route.method === "GET" || readsByPost(route)) return fill(route, known);
-		if (route.method === "HEAD" || !/^(sensor|room):/.test(route.permission)) return [];
+		// The route that deletes an annotation checks its permission in its handler.
+		const isGuarded = /^(sensor|room):/.test(route.permission) || route.url.endsWith("/:annotation");
+		if (route.method === "HEAD" || !isGuarded) return [];
 		const probes = fill(route, known, true);
 		return closed.flatMap((prefix) => probes.find(({ path }) => path.startsWith(prefix)) ?? []);
 	});

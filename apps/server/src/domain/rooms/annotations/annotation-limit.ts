@@ -1,64 +1,69 @@
-import { phrase, SensoctoError } from "@sensocto/protocol";
+import { type Annotation, belongsInDocument, LOBBY_ROOM_ID, phrase, SensoctoError } from "@sensocto/protocol";
+import { type RawBuilder, sql } from "kysely";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import { MAX_ANNOTATIONS } from "../../../storage/documents/document-guard.ts";
-import type { Room } from "../room.ts";
-import type { RoomStore } from "../room-store.ts";
 
-/** Limits the annotations of each room. The document is written before the row, so no transaction can do that. */
+/** Number of annotations that each person may have in the lobby's document when it is full. No host can clear it. */
+const LOBBY_RESERVE = 100;
+
+type Counted = Pick<Annotation, "audience" | "author" | "sensor_id">;
+
+const IN_DOCUMENT = sql`sensor_id is null and audience = 'room'`;
+
+/**
+ * Limits the annotations of each author in a room, and those in each room's document. Private annotations and those
+ * about a sensor count only for their author.
+ *
+ * The document is written before the row, so no transaction can do that.
+ */
 export class AnnotationLimit {
 	readonly #database: DatabaseRef;
-	readonly #rooms: Pick<RoomStore, "find">;
-	/** Upper bound of the number of annotations, for as long as a room exists. Avoids a count query for each new one. */
-	readonly #counts = new WeakMap<Room, number>();
-	/** Number of annotations that have been added to any room. */
-	#added = 0;
-	/** Number of annotations that are being added, by room id. They count towards the limit. */
+	/** Number of annotations that are being added, by document and by author. They count towards the limits. */
 	readonly #adding = new Map<string, number>();
 
-	constructor(database: DatabaseRef, rooms: Pick<RoomStore, "find">) {
+	constructor(database: DatabaseRef) {
 		this.#database = database;
-		this.#rooms = rooms;
 	}
 
 	/**
 	 * Reserves space for one annotation while `add` runs.
 	 * @throws SensoctoError `room_full`
 	 */
-	async reserve<T>(roomId: string, add: () => Promise<T>): Promise<T> {
-		const ahead = this.#adding.get(roomId) ?? 0;
-		this.#adding.set(roomId, ahead + 1);
+	async reserve<T>(roomId: string, note: Counted, add: () => Promise<T>): Promise<T> {
+		const authorKey = `${roomId} ${note.author.id}`;
+		const keys = belongsInDocument(note) ? [authorKey, roomId] : [authorKey];
+		const ahead = { ofAuthor: this.#adding.get(authorKey) ?? 0, inDocument: this.#adding.get(roomId) ?? 0 };
+		for (const key of keys) this.#change(key, 1);
 		try {
-			if (await this.isFull(roomId, MAX_ANNOTATIONS - ahead))
+			if (await this.isFull(roomId, note, ahead))
 				throw new SensoctoError("room_full", { limit: MAX_ANNOTATIONS, of: phrase`annotations` });
 			return await add();
 		} finally {
-			const left = this.#adding.get(roomId)! - 1;
-			if (left === 0) this.#adding.delete(roomId);
-			else this.#adding.set(roomId, left);
+			for (const key of keys) this.#change(key, -1);
 		}
 	}
 
-	async isFull(roomId: string, max = MAX_ANNOTATIONS): Promise<boolean> {
-		const room = this.#rooms.find(roomId);
-		if (((room && this.#counts.get(room)) ?? max) < max) return false;
-		const addedBefore = this.#added;
-		const { count } = await this.#database
-			.get()
-			.kysely.selectFrom("room_annotations")
-			.select(({ fn }) => fn.countAll<string>().as("count"))
-			.where("room_id", "=", roomId)
-			.executeTakeFirstOrThrow();
-		// The result can lack the annotations that were added while the query ran.
-		if (room !== undefined) this.#counts.set(room, Number(count) + this.#added - addedBefore);
-		return Number(count) >= max;
+	/** Whether there is no space for an annotation, after those that are `ahead` of it. */
+	async isFull(roomId: string, note: Counted, ahead = { ofAuthor: 0, inDocument: 0 }): Promise<boolean> {
+		const isOwn = sql`author_id = ${note.author.id}`;
+		if ((await this.#count(roomId, isOwn)) + ahead.ofAuthor >= MAX_ANNOTATIONS) return true;
+		if (!belongsInDocument(note)) return false;
+		if ((await this.#count(roomId, IN_DOCUMENT)) + ahead.inDocument < MAX_ANNOTATIONS) return false;
+		if (roomId !== LOBBY_ROOM_ID) return true;
+		return (await this.#count(roomId, sql`${isOwn} and ${IN_DOCUMENT}`)) + ahead.ofAuthor >= LOBBY_RESERVE;
 	}
 
-	/** Counts an annotation that this or another node has stored. */
-	countOneMore(roomId: string): void {
-		this.#added++;
-		const room = this.#rooms.find(roomId);
-		if (room === undefined) return;
-		const count = this.#counts.get(room);
-		if (count !== undefined) this.#counts.set(room, count + 1);
+	async #count(roomId: string, condition: RawBuilder<unknown>): Promise<number> {
+		const { rows } = await sql<{ count: number }>`
+			select count(*)::int from room_annotations where room_id = ${roomId} and ${condition}`.execute(
+			this.#database.get().kysely,
+		);
+		return rows[0]!.count;
+	}
+
+	#change(key: string, by: number): void {
+		const count = (this.#adding.get(key) ?? 0) + by;
+		if (count === 0) this.#adding.delete(key);
+		else this.#adding.set(key, count);
 	}
 }

@@ -1,26 +1,22 @@
 import { createHmac } from "node:crypto";
-import type { Annotation } from "@sensocto/protocol";
-import { type Identity, UNRESTRICTED } from "../../../policy/identity.ts";
-import { may, mayEditNote } from "../../../policy/may.ts";
-import type { NoteResource } from "../../../policy/resources.ts";
+import { type Annotation, LOBBY_ROOM_ID } from "@sensocto/protocol";
+import { actorOf, type Identity, isGuestId, UNRESTRICTED } from "../../../policy/identity.ts";
+import { may, mayEditNote, reachOfNote, readsAnnotatedTime, seesSignalsOf } from "../../../policy/may.ts";
+import type { NoteResource, NoteTimes } from "../../../policy/resources.ts";
 import type { AnnotationRights } from "../../../storage/documents/document-guard.ts";
 import type { Ownership } from "../../sensor-index/ownership.ts";
 import type { RoomStore } from "../room-store.ts";
+import type { NoteAccess } from "./annotation-rows.ts";
 
 /** Dependencies of {@link AnnotationPermissions}. */
 export interface AnnotationPermissionsContext {
+	/** Returns server time minus a sensor's device time, in ms. */
+	readonly clockOffsetOf: (sensorId: string) => number;
 	readonly identityOf: (personId: string) => Identity;
 	readonly ownership: Pick<Ownership, "resource">;
 	/** The server's signing secret. */
 	readonly secret: string;
 	readonly store: Pick<RoomStore, "find" | "resource">;
-}
-
-/** The fields of an annotation that decide who may access it. */
-interface NoteAccess {
-	readonly audience?: "room" | Annotation["audience"];
-	readonly author: { readonly id: string };
-	readonly sensor_id: string | null;
 }
 
 /** Applies the policy to annotations, for both the REST API and room documents. */
@@ -41,15 +37,63 @@ export class AnnotationPermissions {
 		return mayEditNote(who, personId, this.#resource(roomId, note));
 	}
 
-	#resource(roomId: string, { audience, author, sensor_id }: NoteAccess): NoteResource {
+	/** Returns the ids of the rooms that an annotation reaches if its author shares it now. Null if its own room decides. */
+	reachOf(roomId: string, { author, sensor_id }: NoteAccess): readonly string[] | null {
+		if (roomId !== LOBBY_ROOM_ID || sensor_id === null) return null;
+		return reachOfNote(this.#authorOf(author.id), this.#context.ownership.resource(sensor_id));
+	}
+
+	/** Whether an annotation's author cannot see its sensor now or, if it has none, the room's sensors. */
+	isByOutsider(roomId: string, { author, sensor_id }: NoteAccess): boolean {
 		const { ownership, store } = this.#context;
+		const who = this.#authorOf(author.id);
+		if (sensor_id !== null) return !may(who, "see past", ownership.resource(sensor_id));
+		const sensors = Array.from(store.find(roomId)?.sensors.keys() ?? [], (id) => ownership.resource(id));
+		return !seesSignalsOf(who, store.resource(roomId), sensors);
+	}
+
+	/** Whether an annotation's author may read a sensor at its time. The caller may have more access than their role gives. */
+	authorReads(caller: Identity, roomId: string, sensorId: string, note: NoteAccess): boolean {
+		const { ownership, store } = this.#context;
+		const { id } = note.author;
+		const isCaller = id === actorOf(caller)?.id;
+		// A peer can write under any id but a member's. The lobby has no peers.
+		if (!isCaller && roomId !== LOBBY_ROOM_ID && !store.resource(roomId).members.has(id)) return false;
+		const author = isCaller ? caller : this.#authorOf(id);
+		return readsAnnotatedTime(author, ownership.resource(sensorId), this.#timesOf(note));
+	}
+
+	#resource(roomId: string, note: NoteAccess): NoteResource {
+		const { ownership, store } = this.#context;
+		const { audience, author, sensor_id } = note;
+		const roomIds = note.sharedIn ?? this.reachOf(roomId, note);
 		return {
 			kind: "note",
 			authorId: author.id,
 			audience: audience ?? "room",
 			room: store.resource(roomId),
 			...(sensor_id !== null && { sensor: ownership.resource(sensor_id) }),
+			...(roomIds !== null && { reach: { roomIds, times: this.#timesOf(note) } }),
 		};
+	}
+
+	#timesOf({ at, created_at, data, sensor_id }: NoteAccess): NoteTimes {
+		const followsSamples = sensor_id !== null && data.follows_samples === true;
+		return {
+			annotated: { from: at, to: Math.max(at, data.until ?? at) },
+			writtenAt: Date.parse(created_at),
+			clockOffsetMs: followsSamples ? this.#context.clockOffsetOf(sensor_id) : undefined,
+		};
+	}
+
+	/** A guest's annotations outlive the guest. */
+	#authorOf(id: string): Identity {
+		return isGuestId(id) ? { kind: "guest", id, name: "" } : this.#identityOf(id);
+	}
+
+	/** Only operator tokens get a signing key for an id that starts with `token:`, so such an author has full access. */
+	#identityOf(id: string): Identity {
+		return id.startsWith("token:") ? UNRESTRICTED : this.#context.identityOf(id);
 	}
 
 	/** Returns the key with which a person signs annotations in a room's document. */
@@ -60,12 +104,10 @@ export class AnnotationPermissions {
 	}
 
 	rightsIn(roomId: string): AnnotationRights {
-		const { identityOf, ownership, store } = this.#context;
-		// Only operator tokens get a signing key for an id that starts with `token:`, so such an author has full access.
-		const whoIs = (id: string): Identity => (id.startsWith("token:") ? UNRESTRICTED : identityOf(id));
+		const { ownership, store } = this.#context;
 		return {
 			mayAdd: ({ author, sensor_id }) => {
-				const who = whoIs(author.id);
+				const who = this.#identityOf(author.id);
 				if (!may(who, "take part", store.resource(roomId))) return false;
 				// An annotation that was written offline can arrive after its sensor has left the room.
 				return (
@@ -75,7 +117,7 @@ export class AnnotationPermissions {
 				);
 			},
 			mayRemove: (personId, note) =>
-				this.allows(whoIs(personId), "change", roomId, { ...note, audience: undefined }),
+				this.allows(this.#identityOf(personId), "change", roomId, { ...note, audience: undefined }),
 			isMember: (personId) => store.resource(roomId).members.has(personId),
 			keyOf: (person) => this.keyOf(roomId, person),
 		};

@@ -1,6 +1,5 @@
 import {
 	type Annotation,
-	type AnnotationData,
 	belongsInDocument,
 	LIMITS,
 	ListenerSet,
@@ -9,10 +8,11 @@ import {
 } from "@sensocto/protocol";
 import type { AnnotationAudience, SensorNoteList } from "@sensocto/protocol/schemas";
 import type { Clock } from "@sensocto/supervision";
-import { type RawBuilder, type Selectable, sql } from "kysely";
+import { type RawBuilder, sql } from "kysely";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import { isStorable } from "../../../infrastructure/database/storable-json.ts";
 import { UUID, uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
+import { isActive } from "../../../policy/grants.ts";
 import type { Identity } from "../../../policy/identity.ts";
 import { may, readsBetween } from "../../../policy/may.ts";
 import type { DocumentRegistry } from "../../../storage/documents/document-registry.ts";
@@ -21,7 +21,14 @@ import { ANONYMOUS_GUEST, type RoomPerson } from "../live/presence.ts";
 import type { RoomStore } from "../room-store.ts";
 import { AnnotationLimit } from "./annotation-limit.ts";
 import type { AnnotationPermissions } from "./annotation-permissions.ts";
-import type { RoomAnnotationsTable } from "./tables.ts";
+import {
+	type AnnotationRow,
+	accessOf,
+	type NoteAccess,
+	PERSON_ID,
+	presentAnnotations,
+	viewOf,
+} from "./annotation-rows.ts";
 
 /** The fields of an {@link Annotation} that the client supplies. */
 export type NewAnnotation = Pick<Annotation, "type" | "at" | "sensor_id" | "data" | "audience">;
@@ -41,7 +48,11 @@ export interface TimeRange {
 export interface AnnotationEvent {
 	readonly kind: "added" | "removed";
 	readonly annotation: Annotation;
+	/** See {@link NoteAccess.sharedIn}. */
+	readonly sharedIn?: NoteAccess["sharedIn"];
 }
+
+type OwnedRow = AnnotationRow & { readonly person_id: string };
 
 type Rooms = Pick<RoomStore, "find" | "with">;
 
@@ -96,7 +107,7 @@ export class Annotations {
 		this.#rooms = rooms;
 		this.#ownership = ownership;
 		this.#permissions = permissions;
-		this.#limit = new AnnotationLimit(database, rooms);
+		this.#limit = new AnnotationLimit(database);
 	}
 
 	get #kysely() {
@@ -110,62 +121,67 @@ export class Annotations {
 
 	/** Reports an event from another node to the listeners. */
 	receive(roomId: string, event: AnnotationEvent): void {
-		if (event.kind === "added") this.#limit.countOneMore(roomId);
 		this.#listeners.emit(roomId, event);
 	}
 
 	/** Returns the newest annotations within the time range that the caller may see, in chronological order. */
 	async read(who: Identity, roomId: string, { from, to }: TimeRange): Promise<Annotation[]> {
-		const newest = this.#kysely
-			.selectFrom("room_annotations")
+		const inRange = presentAnnotations(this.#kysely)
 			.where("room_id", "=", roomId)
 			.where("at", ">=", new Date(from))
-			.where("at", "<=", new Date(to))
+			.where("at", "<=", new Date(to));
+		// The lobby has the notes about everyone's sensors.
+		const sensorIds = (await inRange.select("sensor_id").distinct().execute())
+			.flatMap(({ sensor_id }) => sensor_id ?? [])
+			.filter((id) => may(who, "see past", this.#ownership.resource(id)));
+		const newest = inRange
+			.where(sql<boolean>`(sensor_id is null or sensor_id = any(${sensorIds}::text[]))`)
 			.orderBy("at", "desc");
-		// Permissions apply before the limit. The first query omits the texts, which can be large.
-		const ids = (await newest.select(["id", "audience", "author_id", "sensor_id"]).execute())
-			.filter(({ author_id: id, ...row }) =>
-				this.#permissions.allows(who, "see", roomId, { ...row, author: { id } }),
-			)
+		// Permissions apply before the limit. This query omits the texts, which can be large.
+		const candidates = await newest
+			.select(["id", "at", "audience", "created_at", "sensor_id", "shared_in", PERSON_ID])
+			.select(sql<unknown>`data - 'text'`.as("data"))
+			.execute();
+		const ids = candidates
+			.filter((row) => this.#permissions.allows(who, "see", roomId, accessOf(row)))
 			.slice(0, MAX_RESULTS)
 			.map(({ id }) => id);
-		const rows = await newest.selectAll().where(sql<boolean>`id = any(${ids}::uuid[])`).execute();
-		return this.#visible(who, rows.reverse());
+		const rows = await newest
+			.selectAll()
+			.select(PERSON_ID)
+			.where(sql<boolean>`id = any(${ids}::uuid[])`)
+			.execute();
+		return this.#visible(who, rows.reverse()).map(viewOf);
 	}
 
 	/**
 	 * Returns the annotations about a sensor that overlap the time range, in chronological order.
 	 *
-	 * They come from rooms that the caller can see and that contain the sensor, or contained it when they were added.
+	 * They come from rooms that the caller can see and that contain the sensor, or contained it when they were added. Only
+	 * authors who may read the sensor, or could when they wrote, contribute.
 	 */
 	async ofSensor(who: Identity, sensorId: string, range: TimeRange): Promise<Annotation[]> {
-		return this.#visible(who, await this.#rowsOfSensor(who, sensorId, range));
+		return (await this.#rowsOfSensor(who, sensorId, range)).map(viewOf);
 	}
 
-	/** Like {@link ofSensor}, for all times, and with what the caller needs to edit them. */
+	/** Like {@link ofSensor}, for all times, and with what the caller needs to edit and delete them. */
 	async notesOf(who: Identity, personId: string, sensorId: string): Promise<SensorNoteList["annotations"]> {
 		const rows = await this.#rowsOfSensor(who, sensorId, { from: 0, to: LIMITS.timestampMs });
-		return rows.flatMap((row) =>
-			this.#visible(who, [row]).map((note) => ({
-				...note,
-				room_id: row.room_id,
-				may_edit: this.#permissions.allowsEdit(who, personId, row.room_id, note),
-			})),
-		);
+		return rows.map((row) => ({
+			...viewOf(row),
+			room_id: row.room_id,
+			may_edit: this.#permissions.allowsEdit(who, personId, row.room_id, accessOf(row)),
+			may_delete: this.#permissions.allows(who, "change", row.room_id, accessOf(row)),
+		}));
 	}
 
-	async #rowsOfSensor(
-		who: Identity,
-		sensorId: string,
-		{ from, to }: TimeRange,
-	): Promise<Selectable<RoomAnnotationsTable>[]> {
+	async #rowsOfSensor(who: Identity, sensorId: string, { from, to }: TimeRange): Promise<OwnedRow[]> {
 		// A sensor that is computed for a room is not in any room's sensor list, but is shared with that room.
-		const present = [
-			...this.#rooms.with(sensorId),
-			...Array.from(this.#ownership.resource(sensorId).rooms, ([room]) => room),
-		].map(({ id }) => id);
-		const { kysely } = this.#database.get();
-		const earlier = await kysely
+		const shares = new Map(
+			Array.from(this.#ownership.resource(sensorId).rooms, ([{ id }, each]) => [id, each]),
+		);
+		const present = [...this.#rooms.with(sensorId).map(({ id }) => id), ...shares.keys()];
+		const earlier = await this.#kysely
 			.selectFrom("room_marked_sensors")
 			.selectAll()
 			.where("sensor_id", "=", sensorId)
@@ -174,9 +190,9 @@ export class Annotations {
 			const room = this.#rooms.find(roomId);
 			return room !== undefined && may(who, "see", room);
 		};
-		return kysely
-			.selectFrom("room_annotations")
+		const rows = await presentAnnotations(this.#kysely)
 			.selectAll()
+			.select(PERSON_ID)
 			.where((is) =>
 				is.or([
 					...present.filter(isSeen).map((id) => is("room_id", "=", id)),
@@ -194,18 +210,27 @@ export class Annotations {
 			)
 			.orderBy("at")
 			.execute();
+		const wasShared = ({ at, room_id: roomId }: AnnotationRow): boolean => {
+			const sharing = shares.get(roomId);
+			if (sharing !== undefined && isActive(sharing)) return true;
+			return earlier.some(
+				({ first_at, last_at, room_id }) => room_id === roomId && first_at <= at && at <= last_at,
+			);
+		};
+		const isByInsider = (row: AnnotationRow): boolean =>
+			!row.is_by_outsider && (row.sensor_id !== null || wasShared(row));
+		return this.#visible(who, rows).filter(
+			(row) => isByInsider(row) || this.#permissions.authorReads(who, row.room_id, sensorId, accessOf(row)),
+		);
 	}
 
-	#visible(who: Identity, rows: readonly Selectable<RoomAnnotationsTable>[]): Annotation[] {
-		return rows.flatMap((row) => {
-			const note = viewOf(row);
-			return this.#permissions.allows(who, "see", row.room_id, note) ? note : [];
-		});
+	#visible(who: Identity, rows: readonly OwnedRow[]): OwnedRow[] {
+		return rows.filter((row) => this.#permissions.allows(who, "see", row.room_id, accessOf(row)));
 	}
 
 	/**
 	 * @param id Pass a fixed id to make the call idempotent.
-	 * @throws SensoctoError `room_full` when the room has too many.
+	 * @throws SensoctoError `room_full` when the author or the room has too many.
 	 */
 	async add(
 		roomId: string,
@@ -213,7 +238,7 @@ export class Annotations {
 		fields: NewAnnotation,
 		id = uuidV7(this.#clock.now()),
 	): Promise<Annotation> {
-		return this.#limit.reserve(roomId, () => this.#create(roomId, author, fields, id));
+		return this.#limit.reserve(roomId, { ...fields, author }, () => this.#create(roomId, author, fields, id));
 	}
 
 	async #create(
@@ -236,17 +261,31 @@ export class Annotations {
 		if (audience === undefined) this.#rooms.find(roomId)?.require("editing");
 		if (belongsInDocument(annotation))
 			await this.#document(roomId, { kind: "put annotations", annotations: [annotation] });
-		await this.#write(roomId, annotation);
+		await this.#write(roomId, annotation, this.#permissions.isByOutsider(roomId, annotation));
 		return annotation;
 	}
 
 	/**
-	 * Deletes an annotation. Allowed for its author and for room hosts.
+	 * Deletes an annotation. Allowed for its author, for room hosts, and for the owner of its sensor.
 	 * @throws SensoctoError `not_in_room`, `forbidden`
 	 */
 	async remove(who: Identity, roomId: string, id: string): Promise<void> {
-		const isAllowed = (note: Annotation): boolean => this.#permissions.allows(who, "change", roomId, note);
+		const isAllowed = (note: NoteAccess): boolean => this.#permissions.allows(who, "change", roomId, note);
 		await this.removeRow(await this.#rowToChange(who, roomId, id, isAllowed));
+	}
+
+	/** Deletes all annotations about a sensor, including private ones, without a permission check. */
+	async removeAbout(sensorId: string): Promise<void> {
+		// A document that an earlier version wrote would restore its annotations.
+		const inDocuments = await this.#kysely
+			.selectFrom("room_annotations as a")
+			.innerJoin("room_docs as d", "d.room_id", "a.room_id")
+			.selectAll("a")
+			.where("a.sensor_id", "=", sensorId)
+			.where("d.needs_purge", "=", true)
+			.execute();
+		for (const row of inDocuments) await this.removeRow(row);
+		await this.#delete(sql`sensor_id = ${sensorId}`);
 	}
 
 	/**
@@ -260,21 +299,25 @@ export class Annotations {
 		id: string,
 		{ audience, text }: AnnotationChange,
 	): Promise<Annotation> {
-		const isAllowed = (note: Annotation): boolean =>
+		const isAllowed = (note: NoteAccess): boolean =>
 			this.#permissions.allowsEdit(who, personId, roomId, note);
 		const before = await this.#rowToChange(who, roomId, id, isAllowed);
 		if ((audience ?? before.audience) === "room") this.#rooms.find(roomId)?.require("editing");
+		const isNewAudience = audience !== undefined && audience !== before.audience;
+		const change = isNewAudience && {
+			audience,
+			shared_in: this.#permissions.reachOf(roomId, accessOf(before)),
+		};
 		const after = await this.#kysely
 			.updateTable("room_annotations")
-			.set({ data: sql`data || ${JSON.stringify({ text })}::jsonb`, ...(audience && { audience }) })
+			.set({ data: sql`data || ${JSON.stringify({ text })}::jsonb`, ...change })
 			.where("room_id", "=", roomId)
 			.where("id", "=", id)
 			.returningAll()
 			.executeTakeFirst();
 		if (after === undefined) throw new SensoctoError("not_in_room", { id });
-		if (after.audience !== before.audience)
-			this.#emit(roomId, { kind: "removed", annotation: viewOf(before) });
-		this.#emit(roomId, { kind: "added", annotation: viewOf(after) });
+		if (after.audience !== before.audience) this.#emit("removed", before);
+		this.#emit("added", after);
 		return viewOf(after);
 	}
 
@@ -282,16 +325,17 @@ export class Annotations {
 		who: Identity,
 		roomId: string,
 		id: string,
-		isAllowed: (note: Annotation) => boolean,
-	): Promise<Selectable<RoomAnnotationsTable>> {
+		isAllowed: (note: NoteAccess) => boolean,
+	): Promise<OwnedRow> {
 		const found = await this.#kysely
 			.selectFrom("room_annotations")
 			.selectAll()
+			.select(PERSON_ID)
 			.where("id", "=", id)
 			.where("room_id", "=", roomId)
 			.executeTakeFirst();
 		if (found === undefined) throw new SensoctoError("not_in_room", { id });
-		const note = viewOf(found);
+		const note = accessOf(found);
 		if (!isAllowed(note))
 			throw this.#permissions.allows(who, "see", roomId, note)
 				? new SensoctoError("forbidden")
@@ -300,22 +344,22 @@ export class Annotations {
 	}
 
 	/** Deletes an annotation without a permission check. One that is not private is also removed from the room's document. */
-	async removeRow({ audience, id, room_id: roomId }: Selectable<RoomAnnotationsTable>): Promise<void> {
+	async removeRow({ audience, id, room_id: roomId }: AnnotationRow): Promise<void> {
 		// A document that an earlier version wrote can still contain an annotation about a sensor.
 		if (audience === "room") await this.#document(roomId, { kind: "remove annotation", id });
-		await this.#delete(roomId, id, sql`true`);
+		await this.#delete(sql`room_id = ${roomId} and id = ${id}`);
 	}
 
-	/** Deletes a row if it meets the condition, and notifies the listeners. */
-	async #delete(roomId: string, id: string, condition: RawBuilder<unknown>): Promise<void> {
-		const { rows } = await sql<Selectable<RoomAnnotationsTable>>`
+	/** Deletes the rows that meet a condition, and notifies the listeners. */
+	async #delete(condition: RawBuilder<unknown>): Promise<void> {
+		const { rows } = await sql<AnnotationRow>`
 			with removed as (
-				delete from room_annotations where room_id = ${roomId} and id = ${id} and ${condition} returning *
+				delete from room_annotations where ${condition} returning *
 			), recorded as (
 				insert into removed_annotations select room_id, id from removed where audience = 'room' on conflict do nothing
 			)
 			select * from removed`.execute(this.#kysely);
-		for (const row of rows) this.#emit(roomId, { kind: "removed", annotation: viewOf(row) });
+		for (const row of rows) this.#emit("removed", row);
 	}
 
 	/** Corrects a person's name in their annotations in these rooms. It can be repeated after a failure. */
@@ -340,7 +384,7 @@ export class Annotations {
 					.where(isOutdated)
 					.returningAll()
 					.execute();
-				for (const row of rows) this.#emit(roomId, { kind: "added", annotation: viewOf(row) });
+				for (const row of rows) this.#emit("added", row);
 			}
 	}
 
@@ -373,11 +417,11 @@ export class Annotations {
 	async follow(roomId: string, id: string, annotation: Annotation | null): Promise<boolean> {
 		if (!UUID.test(id) || (annotation !== null && !isStorableAnnotation(annotation))) return false;
 		if (annotation === null) {
-			await this.#delete(roomId, id, sql`audience = 'room' and sensor_id is null`);
+			await this.#delete(sql`room_id = ${roomId} and id = ${id} and audience = 'room' and sensor_id is null`);
 			return true;
 		}
 		// The document's own limit does not count the annotations that have been moved out of it.
-		if (annotation.sensor_id !== null && (await this.#limit.isFull(roomId))) return false;
+		if (annotation.sensor_id !== null && (await this.#limit.isFull(roomId, annotation))) return false;
 		// Copy only the known fields. An annotation in a document can have others, such as its signature (`proof`).
 		const {
 			at,
@@ -388,19 +432,14 @@ export class Annotations {
 			type,
 		} = annotation;
 		const data = { ...(text !== undefined && { text }), ...(until !== undefined && { until }) };
-		return await this.#write(roomId, {
-			id,
-			type,
-			at,
-			data,
-			sensor_id,
-			author: { id: author.id, name: author.name },
-			created_at,
-		});
+		const known = { id, type, at, data, sensor_id, author: { id: author.id, name: author.name }, created_at };
+		// A peer can write under any id but a member's.
+		const isMember = this.#rooms.find(roomId)?.members.has(author.id) === true;
+		return await this.#write(roomId, known, !isMember || this.#permissions.isByOutsider(roomId, known));
 	}
 
 	/** Returns false if the id belongs to a private annotation, or to another author's annotation about a sensor. */
-	async #write(roomId: string, annotation: Annotation): Promise<boolean> {
+	async #write(roomId: string, annotation: Annotation, isByOutsider: boolean): Promise<boolean> {
 		const { kysely } = this.#database.get();
 		const { at, audience = "room", author, created_at, data, id, sensor_id, type } = annotation;
 		const values = {
@@ -412,25 +451,30 @@ export class Annotations {
 			author_id: author.id,
 			author_name: author.name,
 			created_at: new Date(created_at),
+			shared_in: this.#permissions.reachOf(roomId, annotation),
 		};
+		// A corrected name does not make the author, who may have lost access since, write the annotation again.
+		const isByOutsiderAfterUpdate = sql<boolean>`case
+			when (room_annotations.at, room_annotations.data, room_annotations.sensor_id)
+				is not distinct from (excluded.at, excluded.data, excluded.sensor_id)
+			then room_annotations.is_by_outsider else excluded.is_by_outsider end`;
 		await this.#recordSensors(roomId, values.at);
 		const written = await kysely
 			.insertInto("room_annotations")
-			.values({ id, audience, ...values })
+			.values({ id, audience, ...values, is_by_outsider: isByOutsider })
 			.onConflict((conflict) =>
 				conflict
 					.columns(["room_id", "id"])
-					.doUpdateSet(values)
+					.doUpdateSet({ ...values, is_by_outsider: isByOutsiderAfterUpdate })
 					.where("room_annotations.audience", "=", "room")
 					.where((is) =>
 						is("room_annotations.sensor_id", "is", null).or("room_annotations.author_id", "=", author.id),
 					),
 			)
-			.returning("id")
+			.returningAll()
 			.executeTakeFirst();
 		if (written === undefined) return false;
-		this.#limit.countOneMore(roomId);
-		this.#emit(roomId, { kind: "added", annotation });
+		this.#emit("added", written);
 		return true;
 	}
 
@@ -468,19 +512,9 @@ export class Annotations {
 		`.execute(this.#kysely);
 	}
 
-	#emit(roomId: string, event: AnnotationEvent): void {
-		this.relay?.(roomId, event);
-		this.#listeners.emit(roomId, event);
+	#emit(kind: AnnotationEvent["kind"], row: AnnotationRow): void {
+		const event = { kind, annotation: viewOf(row), sharedIn: row.shared_in };
+		this.relay?.(row.room_id, event);
+		this.#listeners.emit(row.room_id, event);
 	}
 }
-
-const viewOf = (row: Selectable<RoomAnnotationsTable>): Annotation => ({
-	id: row.id,
-	type: row.type,
-	at: row.at.getTime(),
-	data: row.data as AnnotationData,
-	sensor_id: row.sensor_id,
-	author: { id: row.author_id, name: row.author_name },
-	created_at: row.created_at.toISOString(),
-	...(row.audience !== "room" && { audience: row.audience }),
-});

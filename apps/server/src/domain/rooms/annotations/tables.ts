@@ -20,6 +20,12 @@ export interface RoomAnnotationsTable {
 	data: ColumnType<unknown, string, string>;
 	created_at: Date;
 	audience: Generated<"room" | "hosts" | "author">;
+	/** For a note about a sensor in the lobby, the ids of the rooms that it reaches. Version 1.6 does not set it. */
+	shared_in: readonly string[] | null;
+	/** Whether the author wrote it without seeing its sensor or, if it has none, the room's sensors. */
+	is_by_outsider: Generated<boolean>;
+	/** The deletion of its sensor, while that can be undone. */
+	removal_id: string | null;
 }
 
 /** The id of a deleted shared annotation. */

@@ -16,6 +16,7 @@ import { restoreSamples } from "./join-series.ts";
 import { deleteSensors, deleteSeries, moveOut, restoreNewestDay } from "./move-samples.ts";
 import { type ChangedSamples, moveValuesOut, type ValueRange } from "./move-values.ts";
 import { purgeOriginals } from "./rescale-samples.ts";
+import { hideNotes, purgeNotes } from "./sensor-notes.ts";
 import type { RemovedSeriesTable } from "./tables.ts";
 
 /** A request to remove samples. */
@@ -97,7 +98,10 @@ export class Removals implements Worker {
 			]))
 				for (const range of affected.get(from)!)
 					await moveOut(client, { from, to }, range, Math.floor(now / HOUR_MS) * HOUR_MS, obtain);
-			if (isWhole) await markSensor(client, request.sensorId, new Date(now));
+			if (isWhole) {
+				await markSensor(client, request.sensorId, new Date(now));
+				await hideNotes(client, removal);
+			}
 			return removal;
 		});
 	}
@@ -212,6 +216,7 @@ export class Removals implements Worker {
 				client,
 				rows.map(({ kept_as }) => kept_as),
 			);
+			await purgeNotes(client, ids);
 			await client.query("delete from removals where id = any($1::uuid[])", [ids]);
 		});
 		if (purged > 0) this.#hasFilesToErase = true;

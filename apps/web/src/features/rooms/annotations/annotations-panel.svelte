@@ -24,6 +24,8 @@ const attempt = new Attempt();
 const { isSaved, storageState } = $derived(live.annotations);
 const annotations = $derived([...live.annotations.values()]);
 const isOld = (at: number): boolean => now - at > MEMORY_MS;
+const isOwn = (sensorId: string | null): boolean =>
+	sensorId !== null && self.me !== undefined && directory.get(sensorId)?.owner_id === self.me.id;
 
 /** Freezes all plots with the given time in the centre. */
 const show = (at: number): void => viewClock.seek(at + viewClock.windowMs / 2);
@@ -67,7 +69,7 @@ const remove = (id: string) => attempt.run(() => live.annotations.remove(id));
 			{now}
 			{remove}
 			{withoutSignals}
-			mayRemove={({ author }) => author.id === self.me?.id || mayChange}
+			mayRemove={({ author, sensor_id }) => author.id === self.me?.id || mayChange || isOwn(sensor_id)}
 			hrefOf={({ at, sensor_id }) =>
 				isOld(at) && sensor_id !== null ? momentHref(sensor_id, at, now) : undefined}
 			select={({ at, id }) => (isOld(at) ? attempt.run(() => compare(id, at)) : show(at))}

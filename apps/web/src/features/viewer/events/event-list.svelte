@@ -3,6 +3,7 @@ import ChevronLeft from "@lucide/svelte/icons/chevron-left";
 import ChevronRight from "@lucide/svelte/icons/chevron-right";
 import type { SignalEvent } from "../../../charts/trend/data/signal-event.ts";
 import { roundedText } from "../../../text/number-text.ts";
+import DeleteNoteDialog from "../notes/delete-note-dialog.svelte";
 import NoteDialog from "../notes/note-dialog.svelte";
 import type { ViewerNote } from "../notes/sensor-notes.svelte.ts";
 import type { ViewerState } from "../viewer-state.svelte.ts";
@@ -148,6 +149,8 @@ function goTo(entry: Entry | undefined): void {
 								range={{ fromMs: atMs, toMs: untilMs ?? atMs }}
 								note={entry.note}
 							/>
+						{:else if entry.note?.mayDelete}
+							<DeleteNoteDialog notes={viewer.notes} note={entry.note} />
 						{/if}
 					</li>
 				{:else}

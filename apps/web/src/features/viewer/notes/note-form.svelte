@@ -26,6 +26,8 @@ const props: Props = $props();
 const { notes, sensorId, range, note, close } = untrack(() => ({ ...props }));
 const stored = note && notes.annotationOf(note);
 const isInRoom = stored !== undefined && stored.room_id !== LOBBY_ROOM_ID;
+const isShared = stored !== undefined && stored.audience === undefined;
+const rooms = notes.sharedIn(sensorId).join(", ");
 const attempt = new Attempt();
 
 let text = $state(stored?.data.text ?? "");
@@ -67,14 +69,25 @@ function save(event: SubmitEvent): Promise<void> {
 			{#if isInRoom || stored?.audience === "hosts"}
 				<option value="hosts">Me and the hosts</option>
 			{/if}
-			<option value="room">{isInRoom ? "Everyone in the room" : "Everyone who sees the sensor"}</option>
+			<option value="room">
+				{isInRoom || rooms !== "" ? "Everyone in the room" : "Everyone who sees the sensor"}
+			</option>
 		</select>
 	</label>
 	{#if audience === "room"}
-		<p>
-			The note is exported with the recording. People who may read any part of the sensor's history can see
-			it.
-		</p>
+		{#if isShared || isInRoom}
+			<p>The note is exported with the recording.</p>
+		{:else if rooms !== ""}
+			<p class="wrap-anywhere">
+				The note is exported with the recording. The sensor's owner can read it, and so can people who see the
+				sensor in {rooms}. Other rooms do not get it.
+			</p>
+		{:else}
+			<p>
+				The note is exported with the recording. People who see the sensor now can read it, and so can anyone
+				with whom its time is shared later.
+			</p>
+		{/if}
 	{:else}
 		<p>The note is included in your exports, except in BIDS datasets.</p>
 	{/if}

@@ -13,7 +13,7 @@ export type { ViewerNote };
 /** Interval at which a visible tab fetches other people's notes and new phases, in ms. */
 const REFRESH_MS = 30_000;
 
-const NONE: SensorNoteList = { annotations: [], phases: [], may_add: false };
+const NONE: SensorNoteList = { annotations: [], phases: [], may_add: false, shared_in: [] };
 
 interface NoteContent {
 	readonly text: string;
@@ -46,6 +46,11 @@ export class SensorNotes {
 
 	mayAdd(sensorId: string): boolean {
 		return this.#lists.get(sensorId)?.may_add === true;
+	}
+
+	/** Returns the names of the rooms to which the user's new shared note is limited, if any. */
+	sharedIn(sensorId: string): readonly string[] {
+		return this.#lists.get(sensorId)?.shared_in ?? [];
 	}
 
 	/** Returns the annotation behind a note. A phase has none. */

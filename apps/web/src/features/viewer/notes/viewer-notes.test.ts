@@ -2,7 +2,13 @@ import { expect, it } from "vitest";
 import { viewerNotes } from "./viewer-notes.ts";
 
 it("lists a phase and a room's annotation once, in time order", () => {
-	const marker = (id, at, text) => ({ id, at, data: { text }, sensor_id: null, author: { name: "Ann" } });
+	const marker = (id, at, text) => ({
+		id,
+		at,
+		data: { text },
+		sensor_id: null,
+		author: { id: "ann", name: "Ann" },
+	});
 	const annotations = [marker("a", 500), marker("b", 1_000, "Rest")];
 	const phases = [{ name: "Rest", from: "1970-01-01T00:00:01Z", to: "1970-01-01T00:00:09Z" }];
 	const lists = Object.entries({ belt: { annotations, phases: [] }, strap: { annotations, phases } });

@@ -9,6 +9,7 @@ export interface ViewerNote {
 	readonly untilMs: number | null;
 	readonly text: string;
 	readonly mayEdit: boolean;
+	readonly mayDelete: boolean;
 }
 
 const phaseId = (atMs: number, name: string): string => `${atMs}:${name}`;
@@ -24,14 +25,16 @@ export function viewerNotes(lists: Iterable<readonly [string, SensorNoteList]>):
 		for (const { from, name, to } of phases) {
 			const atMs = Date.parse(from);
 			const untilMs = to === null ? null : Date.parse(to);
-			add({ id: phaseId(atMs, name), sensorId, atMs, untilMs, text: name, mayEdit: false });
+			add({ id: phaseId(atMs, name), sensorId, atMs, untilMs, text: name, mayEdit: false, mayDelete: false });
 		}
 	for (const [sensorId, { annotations }] of entries)
-		for (const { at, author, data, id, may_edit, sensor_id } of annotations) {
+		for (const { at, author, data, id, may_delete, may_edit, sensor_id } of annotations) {
 			const text = data.text || authorText(author);
 			// A session also marks the start of each phase in its room.
 			if (sensor_id === null && notes.has(phaseId(at, text))) continue;
-			add({ id, sensorId, text, atMs: at, untilMs: data.until ?? null, mayEdit: may_edit });
+			// An annotation of a whole room is deleted in that room.
+			const mayDelete = may_delete && sensor_id !== null;
+			add({ id, sensorId, text, atMs: at, untilMs: data.until ?? null, mayEdit: may_edit, mayDelete });
 		}
 	return [...notes.values()].sort((a, b) => a.atMs - b.atMs);
 }

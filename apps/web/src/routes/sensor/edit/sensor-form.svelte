@@ -12,6 +12,7 @@ import { person } from "../../../stores/account/me.svelte.ts";
 import ColorField from "./color-field.svelte";
 import EditForm from "./edit-form.svelte";
 import EditList from "./edit-list.svelte";
+import RemoveNotes from "./remove-notes.svelte";
 import RemoveSamples from "./remove-samples.svelte";
 import RepairSamples from "./repair-samples.svelte";
 import TransferSensor from "./transfer-sensor.svelte";
@@ -101,4 +102,5 @@ function save(): Promise<SensorSummary> {
 {/if}
 <RepairSamples {sensor} />
 <RemoveSamples {sensor} />
+<RemoveNotes sensorId={before.sensor_id} />
 <EditList {sensor} />
