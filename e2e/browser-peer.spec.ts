@@ -38,7 +38,7 @@ test("a link opens the room through the server's own relay, with the ticket's ri
 	await expect(writer.getByTestId("mark-text")).toBeDisabled();
 	await writer.getByLabel("Your name").fill("Ada");
 	await annotate(writer, MARKUP);
-	await expect(noteOn(reader, MARKUP)).toContainText("Ada");
+	await expect(noteOn(reader, MARKUP)).toContainText("Ada (via link)");
 	await expect(reader.getByTestId("person-here").filter({ hasText: "Ada" })).toBeVisible();
 	await expect(reader.getByTestId("connection")).toContainText(/Connected to.*devices: 1.*read-only/s);
 	await expect(reader.getByTestId("mark-text")).toHaveCount(0);

@@ -137,7 +137,8 @@ test("a guest's corrected name appears on their earlier and later annotations", 
 	await guest.keyboard.press("Enter");
 	await expect(page.getByTestId("marked")).toContainText("Lea");
 	await annotate("Later");
-	for (const each of [page, guest]) await expect(each.getByTestId("marked")).toHaveText([/Lea/, /Lea/]);
+	for (const each of [page, guest])
+		await expect(each.getByTestId("marked")).toHaveText([/Lea \(guest\)/, /Lea \(guest\)/]);
 	const stored = await page.request.get(`/api/rooms/${room.id}/annotations`);
 	expect(await stored.text()).not.toContain("Lae");
 });

@@ -5,7 +5,7 @@ import {
 	WRITERS,
 	withCorrectedBeats,
 } from "@sensocto/formats";
-import { phrase, SensoctoError } from "@sensocto/protocol";
+import { authorLabel, phrase, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
@@ -177,7 +177,7 @@ export class Exports {
 					atMs: at - offset,
 					untilMs: data.until === undefined ? null : data.until - offset,
 					text: data.text ?? "marked",
-					author: author.name,
+					author: authorLabel(author),
 					isPrivate: audience !== undefined,
 					sensorTimes: new Map(),
 				};

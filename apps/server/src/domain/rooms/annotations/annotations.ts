@@ -5,6 +5,7 @@ import {
 	ListenerSet,
 	LOBBY_ROOM_ID,
 	SensoctoError,
+	withMembership,
 } from "@sensocto/protocol";
 import type { AnnotationAudience, SensorNoteList } from "@sensocto/protocol/schemas";
 import type { Clock } from "@sensocto/supervision";
@@ -151,7 +152,7 @@ export class Annotations {
 			.select(PERSON_ID)
 			.where(sql<boolean>`id = any(${ids}::uuid[])`)
 			.execute();
-		return this.#visible(who, rows.reverse()).map(viewOf);
+		return this.#visible(who, rows.reverse()).map((row) => this.#listed(row));
 	}
 
 	/**
@@ -161,14 +162,14 @@ export class Annotations {
 	 * authors who may read the sensor, or could when they wrote, contribute.
 	 */
 	async ofSensor(who: Identity, sensorId: string, range: TimeRange): Promise<Annotation[]> {
-		return (await this.#rowsOfSensor(who, sensorId, range)).map(viewOf);
+		return (await this.#rowsOfSensor(who, sensorId, range)).map((row) => this.#listed(row));
 	}
 
 	/** Like {@link ofSensor}, for all times, and with what the caller needs to edit and delete them. */
 	async notesOf(who: Identity, personId: string, sensorId: string): Promise<SensorNoteList["annotations"]> {
 		const rows = await this.#rowsOfSensor(who, sensorId, { from: 0, to: LIMITS.timestampMs });
 		return rows.map((row) => ({
-			...viewOf(row),
+			...this.#listed(row),
 			room_id: row.room_id,
 			may_edit: this.#permissions.allowsEdit(who, personId, row.room_id, accessOf(row)),
 			may_delete: this.#permissions.allows(who, "change", row.room_id, accessOf(row)),
@@ -222,6 +223,12 @@ export class Annotations {
 		return this.#visible(who, rows).filter(
 			(row) => isByInsider(row) || this.#permissions.authorReads(who, row.room_id, sensorId, accessOf(row)),
 		);
+	}
+
+	/** Returns an annotation as lists and exports have it. The lobby has no members, and no host to pass for. */
+	#listed(row: AnnotationRow): Annotation {
+		const room = this.#rooms.find(row.room_id);
+		return withMembership(viewOf(row), (id) => room === undefined || room.isLobby || room.members.has(id));
 	}
 
 	#visible(who: Identity, rows: readonly OwnedRow[]): OwnedRow[] {
