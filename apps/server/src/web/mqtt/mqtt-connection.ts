@@ -15,11 +15,11 @@ import type { Proximity } from "../../infrastructure/at-this-machine.ts";
 import { ANONYMOUS, type Identity, personOf } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 import type { LiveValues, Subscriber } from "../live-values/live-values.ts";
+import { OWN_TOPICS } from "../payloads/topics/publication.ts";
 import { TokenBucket } from "../socket/token-bucket.ts";
 import { type MqttMessage, MqttSensors, type MqttSensorsContext, topicOf } from "./mqtt-sensors.ts";
 import { MAX_FILTERS, MqttSubscriptions } from "./mqtt-subscriptions.ts";
 import { PacketEncoder } from "./packet-encoder.ts";
-import { OWN_TOPICS } from "./publication.ts";
 import { REASONS, reasonOf } from "./reason-codes.ts";
 import { type JoinContext, reportingJoin } from "./reporting-join.ts";
 

@@ -14,8 +14,8 @@ import type { Identity } from "../../policy/identity.ts";
 import { SensorAdapter } from "../devices/sensor-adapter.ts";
 import type { SensorPart } from "../payloads/message-reader.ts";
 import type { PayloadsPart } from "../payloads/part.ts";
+import { OWN_TOPICS } from "../payloads/topics/publication.ts";
 import type { JoinHandler } from "../socket/channels/channel.ts";
-import { OWN_TOPICS } from "./publication.ts";
 
 /** A published message. */
 export interface MqttMessage {

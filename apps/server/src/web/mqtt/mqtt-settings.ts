@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { integer, list } from "../../setting-kinds.ts";
-import { isValidFilter } from "./topic-filter.ts";
+import { isValidFilter } from "../payloads/topics/topic-filter.ts";
 
 /** The value that turns off a setting whose default is on. */
 const NONE = "none";

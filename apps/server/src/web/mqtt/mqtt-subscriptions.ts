@@ -1,9 +1,9 @@
 import { LIMITS } from "@sensocto/protocol";
 import type { IPublishPacket, ISubscription } from "mqtt-packet";
 import type { LiveBatch, LiveValues, Selector, Subscriber } from "../live-values/live-values.ts";
-import { OWN_TOPICS } from "./publication.ts";
+import { OWN_TOPICS } from "../payloads/topics/publication.ts";
+import { isValidFilter, matchesFilter } from "../payloads/topics/topic-filter.ts";
 import { REASONS } from "./reason-codes.ts";
-import { isValidFilter, matchesFilter } from "./topic-filter.ts";
 import { publishBytes, selectorOf, valueTopic } from "./value-topics.ts";
 
 const ROOT = "sensocto";

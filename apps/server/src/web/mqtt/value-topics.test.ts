@@ -1,7 +1,7 @@
 import { chosenSeed } from "@sensocto/testkit";
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { isValidFilter, matchesFilter } from "./topic-filter.ts";
+import { isValidFilter, matchesFilter } from "../payloads/topics/topic-filter.ts";
 import { selectorOf, valueTopic } from "./value-topics.ts";
 
 const seed = chosenSeed(undefined);

@@ -1,5 +1,5 @@
 import type { Selector } from "../live-values/live-values.ts";
-import { isValidFilter } from "./topic-filter.ts";
+import { isValidFilter } from "../payloads/topics/topic-filter.ts";
 
 /** The root of the values that are published to a broker. It differs from that of incoming values, so that no server reads them as new samples. */
 export const LIVE_ROOT = "sensocto-live";

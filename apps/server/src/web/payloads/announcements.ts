@@ -1,9 +1,9 @@
 import { hash } from "node:crypto";
 import { unreadable } from "@sensocto/formats/messages";
 import { BoundedMap } from "@sensocto/protocol";
-import { matchesFilter } from "../mqtt/topic-filter.ts";
 import type { Entity } from "./discovery.ts";
 import type { AnnouncementsTable } from "./tables.ts";
+import { matchesFilter } from "./topics/topic-filter.ts";
 
 const MAX_PER_OWNER = 5_000;
 const MAX_TOTAL = 50_000;

@@ -5,8 +5,8 @@ import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { type RowLimit, withinLimits } from "../../infrastructure/database/row-limits.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { SetIndex } from "../../infrastructure/set-index.ts";
-import { isValidFilter, matchesFilter } from "../mqtt/topic-filter.ts";
 import type { MessageMappingsTable } from "./tables.ts";
+import { isValidFilter, matchesFilter } from "./topics/topic-filter.ts";
 
 /** A stored mapping. */
 export type Mapping = Omit<Selectable<MessageMappingsTable>, "created_at" | "updated_at">;

@@ -25,8 +25,6 @@ import type { Clock } from "@sensocto/supervision";
 import type { TimeSource } from "../../domain/samples/times/sample-clock.ts";
 import { type Blocking, type CopiedError, Threads } from "../../infrastructure/threads.ts";
 import { type Identity, OPEN } from "../../policy/identity.ts";
-import { type Announced, type Publication, readPublication } from "../mqtt/publication.ts";
-import { isRepetition } from "../mqtt/retained.ts";
 import type { Announcements } from "./announcements.ts";
 import { Inbox, type InboxContext, type Incoming, ownerOf } from "./inbox.ts";
 import { OverBudget, type PRECISIONS, readLineProtocol } from "./line-protocol.ts";
@@ -34,6 +32,8 @@ import type { Mapping } from "./mappings.ts";
 import { readPayload } from "./read-payload.ts";
 import { bytesToKeep, payloadOf, type RawMessage } from "./recent-messages.ts";
 import type { SenderRecipes } from "./sender-recipes.ts";
+import { type Announced, type Publication, readPublication } from "./topics/publication.ts";
+import { isRepetition } from "./topics/retained.ts";
 import { exceeds } from "./unpack.ts";
 import { type Unrecognised, UnrecognisedMessages } from "./unrecognised.ts";
 

@@ -5,11 +5,11 @@ import { formatPath, type JsonPath, parsePath, SensoctoError } from "@sensocto/p
 import { recipeSchema } from "@sensocto/protocol/schemas";
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { readPublication } from "../mqtt/publication.ts";
 import { readLineProtocol } from "./line-protocol.ts";
 import { readPayload } from "./read-payload.ts";
 import { TestDevice } from "./testing/test-device.ts";
 import { emptyMessage, NOW } from "./testing.ts";
+import { readPublication } from "./topics/publication.ts";
 import { type Content, unpack } from "./unpack.ts";
 
 const numRuns = Number(process.env.PROPERTY_RUNS ?? 150);

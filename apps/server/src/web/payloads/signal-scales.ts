@@ -7,11 +7,11 @@ import { plainId } from "../../domain/sensor-index/sensor-id-resolver.ts";
 import type { SignalConversion } from "../../domain/thresholds/rescaled-limits.ts";
 import { storedUnit } from "../../domain/thresholds/signal-level.ts";
 import { type Identity, OPEN } from "../../policy/identity.ts";
-import { matchesFilter } from "../mqtt/topic-filter.ts";
 import { type Mapping, type Mappings, PLACEHOLDER } from "./mappings.ts";
 import type { RecentMessages } from "./recent-messages.ts";
 import type { Labels } from "./recipe-preview.ts";
 import type { Recipes } from "./recipes.ts";
+import { matchesFilter } from "./topics/topic-filter.ts";
 
 type MappingFields = Omit<Mapping, "id">;
 

@@ -3,7 +3,7 @@ import type { Clock } from "@sensocto/supervision";
 import { VIEWER_BACKLOG_BYTES } from "../../../domain/delivery/topics/delivery-class.ts";
 import type { SensorRecord } from "../../../domain/sensor-index/sensor-record.ts";
 import type { LiveBatch, LiveValues, Selector, Subscriber } from "../../live-values/live-values.ts";
-import { matchesFilter } from "../topic-filter.ts";
+import { matchesFilter } from "../../payloads/topics/topic-filter.ts";
 import { LIVE_ROOT, publishBytes, selectorOf, valueTopic } from "../value-topics.ts";
 import { DISCOVERY_NODE } from "./discovery.ts";
 import { RetainedStates, type RetainedStatesContext } from "./retained-states.ts";

@@ -2,9 +2,9 @@ import { LIMITS, SensoctoError } from "@sensocto/protocol";
 import type { IPublishPacket, MqttClient } from "mqtt";
 import type { Logger } from "pino";
 import type { Identity } from "../../../policy/identity.ts";
+import { matchesFilter } from "../../payloads/topics/topic-filter.ts";
 import { MqttSensors, type MqttSensorsContext } from "../mqtt-sensors.ts";
 import { type JoinContext, reportingJoin } from "../reporting-join.ts";
-import { matchesFilter } from "../topic-filter.ts";
 import { BrokerPublisher, type BrokerPublisherContext, isPublishedTopic } from "./broker-publisher.ts";
 
 /** Maximum number of topics whose rejection is logged, per connection. */

@@ -1,7 +1,7 @@
 import { placeTimes } from "@sensocto/formats/messages";
 import { describe, expect, it } from "vitest";
-import { Announcements } from "../payloads/announcements.ts";
-import { emptyMessage, listValues, NOW } from "../payloads/testing.ts";
+import { Announcements } from "../announcements.ts";
+import { emptyMessage, listValues, NOW } from "../testing.ts";
 import { readPublication } from "./publication.ts";
 import { isRepetition } from "./retained.ts";
 import { matchesFilter } from "./topic-filter.ts";

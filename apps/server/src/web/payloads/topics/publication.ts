@@ -27,12 +27,12 @@ import {
 	SensoctoError,
 	valueAt,
 } from "@sensocto/protocol";
-import { unstorableText } from "../../infrastructure/database/storable-json.ts";
-import type { Reservation } from "../payloads/announcements.ts";
-import { DISCOVERY_TOPIC, type Entity, readDiscovery, withPlainStates } from "../payloads/discovery.ts";
-import { isLineProtocol, readLineProtocol } from "../payloads/line-protocol.ts";
-import { parseValue } from "../payloads/parse-text.ts";
-import { readPayload } from "../payloads/read-payload.ts";
+import { unstorableText } from "../../../infrastructure/database/storable-json.ts";
+import type { Reservation } from "../announcements.ts";
+import { DISCOVERY_TOPIC, type Entity, readDiscovery, withPlainStates } from "../discovery.ts";
+import { isLineProtocol, readLineProtocol } from "../line-protocol.ts";
+import { parseValue } from "../parse-text.ts";
+import { readPayload } from "../read-payload.ts";
 import { DEVICE_TOPICS, type DeviceTopic, ESPHOME_STATE } from "./device-topics.ts";
 import { destinationOf, entityOf, reportBoth, type StateEntity } from "./entity-topics.ts";
 
