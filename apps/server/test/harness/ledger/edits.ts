@@ -126,6 +126,7 @@ export const OTHER_ROUTES: readonly string[] = [
 	"DELETE /api/sensors/:id/links/:other",
 	"DELETE /api/sensors/:id/offer",
 	"DELETE /api/sensors/:id/rooms/:room",
+	"DELETE /api/sensors/:id/notes",
 	"PATCH /api/sensors/:id",
 	"PATCH /api/sensors/:id/attributes/:attribute",
 	"PATCH /api/sensors/:id/rooms/:room",

@@ -1,6 +1,7 @@
 import { type Annotation, belongsInDocument, LOBBY_ROOM_ID, phrase, SensoctoError } from "@sensocto/protocol";
 import { type RawBuilder, sql } from "kysely";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
+import { KeyedQueue } from "../../../infrastructure/keyed-queue.ts";
 import { MAX_ANNOTATIONS } from "../../../storage/documents/document-guard.ts";
 
 /** Number of annotations that each person may have in the lobby's document when it is full. No host can clear it. */
@@ -18,39 +19,31 @@ const IN_DOCUMENT = sql`sensor_id is null and audience = 'room'`;
  */
 export class AnnotationLimit {
 	readonly #database: DatabaseRef;
-	/** Number of annotations that are being added, by document and by author. They count towards the limits. */
-	readonly #adding = new Map<string, number>();
+	readonly #additions = new KeyedQueue<string>();
 
 	constructor(database: DatabaseRef) {
 		this.#database = database;
 	}
 
 	/**
-	 * Reserves space for one annotation while `add` runs.
+	 * Runs `add` if there is space, after the earlier additions that count towards the same limit.
 	 * @throws SensoctoError `room_full`
 	 */
-	async reserve<T>(roomId: string, note: Counted, add: () => Promise<T>): Promise<T> {
-		const authorKey = `${roomId} ${note.author.id}`;
-		const keys = belongsInDocument(note) ? [authorKey, roomId] : [authorKey];
-		const ahead = { ofAuthor: this.#adding.get(authorKey) ?? 0, inDocument: this.#adding.get(roomId) ?? 0 };
-		for (const key of keys) this.#change(key, 1);
-		try {
-			if (await this.isFull(roomId, note, ahead))
+	reserve<T>(roomId: string, note: Counted, add: () => Promise<T>): Promise<T> {
+		const key = belongsInDocument(note) ? roomId : `${roomId} ${note.author.id}`;
+		return this.#additions.run(key, async () => {
+			if (await this.isFull(roomId, note))
 				throw new SensoctoError("room_full", { limit: MAX_ANNOTATIONS, of: phrase`annotations` });
-			return await add();
-		} finally {
-			for (const key of keys) this.#change(key, -1);
-		}
+			return add();
+		});
 	}
 
-	/** Whether there is no space for an annotation, after those that are `ahead` of it. */
-	async isFull(roomId: string, note: Counted, ahead = { ofAuthor: 0, inDocument: 0 }): Promise<boolean> {
+	async isFull(roomId: string, note: Counted): Promise<boolean> {
 		const isOwn = sql`author_id = ${note.author.id}`;
-		if ((await this.#count(roomId, isOwn)) + ahead.ofAuthor >= MAX_ANNOTATIONS) return true;
-		if (!belongsInDocument(note)) return false;
-		if ((await this.#count(roomId, IN_DOCUMENT)) + ahead.inDocument < MAX_ANNOTATIONS) return false;
+		if ((await this.#count(roomId, isOwn)) >= MAX_ANNOTATIONS) return true;
+		if (!belongsInDocument(note) || (await this.#count(roomId, IN_DOCUMENT)) < MAX_ANNOTATIONS) return false;
 		if (roomId !== LOBBY_ROOM_ID) return true;
-		return (await this.#count(roomId, sql`${isOwn} and ${IN_DOCUMENT}`)) + ahead.ofAuthor >= LOBBY_RESERVE;
+		return (await this.#count(roomId, sql`${isOwn} and ${IN_DOCUMENT}`)) >= LOBBY_RESERVE;
 	}
 
 	async #count(roomId: string, condition: RawBuilder<unknown>): Promise<number> {
@@ -59,11 +52,5 @@ export class AnnotationLimit {
 			this.#database.get().kysely,
 		);
 		return rows[0]!.count;
-	}
-
-	#change(key: string, by: number): void {
-		const count = (this.#adding.get(key) ?? 0) + by;
-		if (count === 0) this.#adding.delete(key);
-		else this.#adding.set(key, count);
 	}
 }
