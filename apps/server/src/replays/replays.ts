@@ -1,5 +1,6 @@
 import { LOBBY_ROOM_ID, SensoctoError } from "@sensocto/protocol";
 import type { Release, Scope, Worker } from "@sensocto/supervision";
+import type { TimeRange } from "../domain/reading/signal.ts";
 import type { Room } from "../domain/rooms/room.ts";
 import type { RoomStore } from "../domain/rooms/room-store.ts";
 import type { Ownership } from "../domain/sensor-index/ownership.ts";
@@ -7,7 +8,6 @@ import type { SensorRecord } from "../domain/sensor-index/sensor-record.ts";
 import type { SensorRemovals } from "../domain/sensors/removal/sensor-removals.ts";
 import { type Identity, personOf } from "../policy/identity.ts";
 import { may } from "../policy/may.ts";
-import type { TimeRange } from "../storage/history/read/stored-hours.ts";
 import { EndedSensors, type EndedSensorsContext } from "./ended-sensors.ts";
 import { type OpenReplayContext, openReplay } from "./open-replay.ts";
 import type { Original, Originals } from "./originals.ts";

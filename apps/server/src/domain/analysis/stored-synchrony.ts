@@ -12,8 +12,8 @@ import {
 	SyncVerdict,
 } from "@sensocto/signals";
 import { Threads } from "../../infrastructure/threads.ts";
-import type { TimeRange } from "../../storage/history/read/stored-hours.ts";
 import { type PageCalls, type SignalInfo, withPages } from "../exports/signal-pages.ts";
+import type { TimeRange } from "../reading/signal.ts";
 import { comparePhases } from "../synchrony/compare-phases.ts";
 import { type PhaseInput, phaseInput } from "../synchrony/phase-input.ts";
 

@@ -1,7 +1,7 @@
 import { readAttributeName, SensoctoError } from "@sensocto/protocol";
 import { knowsSignal } from "../../policy/computed-values.ts";
 import type { Identity } from "../../policy/identity.ts";
-import { ALL_HISTORY, latestRanges, may, readableRanges } from "../../policy/may.ts";
+import { ALL_HISTORY, latestRanges, may, readableRanges, seesLatest } from "../../policy/may.ts";
 import type { SensorResource } from "../../policy/resources.ts";
 import type { AuditLog } from "../../storage/audit/audit-log.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
@@ -95,7 +95,7 @@ export class SignalOpener {
 		const ranges = readableRanges(
 			who,
 			this.#context.ownership.resource(sensorId),
-			this.clockOffsetOf(sensorId),
+			this.#listedOffset(sensorId),
 		);
 		const readable = ranges.filter(({ to }) => to === Number.POSITIVE_INFINITY);
 		return new HistorySignal(this.#context, { attributeId, readable, sensorId, catalogue: this.catalogue() });
@@ -111,9 +111,21 @@ export class SignalOpener {
 		const readable = latestRanges(
 			who,
 			this.#context.ownership.resource(sensorId),
-			this.clockOffsetOf(sensorId),
+			this.#listedOffset(sensorId),
 		);
 		return new HistorySignal(this.#context, { attributeId, readable, sensorId, catalogue: this.catalogue() });
+	}
+
+	/** Returns a test of whether a caller who sees a sensor live may get the last value with a device time in ms. */
+	lastValueFilter(who: Identity, sensorId: string): (deviceMs: number) => boolean {
+		const sensor = this.#context.ownership.resource(sensorId);
+		let ranges: readonly TimeRange[] | undefined;
+		return (deviceMs) => {
+			if (seesLatest(who, sensor, deviceMs)) return true;
+			// A pause in any room withholds a latest value from all viewers, but the caller's room may have a grant for it.
+			ranges ??= readableRanges(who, sensor, this.#listedOffset(sensorId));
+			return ranges.some(({ from, to }) => from <= deviceMs && deviceMs <= to);
+		};
 	}
 
 	/**
@@ -161,7 +173,8 @@ export class SignalOpener {
 		if (rows.length === 0) return undefined;
 		const recordedOffsetMs = clockOffsets?.get(id);
 		const storedOffsetMs = recordedOffsetMs ?? (await catalogue.storedOffset(id));
-		const readableOffsetMs = recordedOffsetMs ?? (await this.#latestOffset(id, catalogue));
+		const readableOffsetMs =
+			recordedOffsetMs ?? (await this.#latestOffset(ownership.resource(id), catalogue));
 		const sensor = ownership.resource(id);
 		const readable = readableRanges(who, sensor, readableOffsetMs);
 		if (readable.length === 0) throw new SensoctoError("history_not_shared");
@@ -201,13 +214,15 @@ export class SignalOpener {
 	}
 
 	/** Returns the latest clock offset of a listed sensor: server time minus device time, in ms. */
-	clockOffsetOf(sensorId: string): number {
+	#listedOffset(sensorId: string): number {
 		return this.#context.registry.lookup(sensorId)?.clockOffsetMs ?? 0;
 	}
 
-	async #latestOffset(sensorId: string, catalogue: SignalCatalogue): Promise<number> {
-		if (this.#context.registry.lookup(sensorId) !== undefined) return this.clockOffsetOf(sensorId);
-		return (await catalogue.storedOffset(sensorId)) ?? 0;
+	async #latestOffset({ id, inputs }: SensorResource, catalogue: SignalCatalogue): Promise<number> {
+		// A sensor that the server computes has the server's clock.
+		if (inputs !== undefined) return 0;
+		if (this.#context.registry.lookup(id) !== undefined) return this.#listedOffset(id);
+		return (await catalogue.storedOffset(id)) ?? 0;
 	}
 
 	#resolve(who: Identity, requestedId: string): SensorResource {
@@ -222,7 +237,7 @@ export class SignalOpener {
 		const sensor = this.#resolve(who, requestedId);
 		const catalogue = this.catalogue();
 		// Access to all times does not depend on the clock, whose offset can take a query.
-		const offsetMs = readsAllTimes(who, sensor) ? 0 : await this.#latestOffset(sensor.id, catalogue);
+		const offsetMs = readsAllTimes(who, sensor) ? 0 : await this.#latestOffset(sensor, catalogue);
 		return { catalogue, sensor, who, sensorId: sensor.id, readable: readableRanges(who, sensor, offsetMs) };
 	}
 

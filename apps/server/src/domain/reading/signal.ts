@@ -4,7 +4,7 @@ import type { historySchema, ResponseBody } from "@sensocto/protocol/schemas";
 import type { Minute } from "../../storage/history/hours/minute-summaries.ts";
 import type { TimeRange } from "../../storage/history/read/stored-hours.ts";
 
-export { ALL_TIME } from "../../storage/history/read/stored-signals.ts";
+export { ALL_TIME } from "../../storage/history/history-limits.ts";
 export type { Minute, TimeRange };
 
 /**

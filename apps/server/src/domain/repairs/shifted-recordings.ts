@@ -1,7 +1,6 @@
 import { DAY_MS, HOUR_MS, phrase, SensoctoError } from "@sensocto/protocol";
 import { recordingsWith } from "../../infrastructure/database/recordings-with.ts";
-import { LAST } from "../../storage/history/hours/hour-chunks.ts";
-import { timestamp } from "../../storage/history/read/chunk-query.ts";
+import { LAST, timestamp } from "../../storage/history/hours/hour-chunks.ts";
 import type { RemovalRange } from "../../storage/history/removal/move-samples.ts";
 import { targetOf } from "../../storage/history/removal/shift-samples.ts";
 import { ON_TIME_MS } from "../samples/times/sample-clock.ts";

@@ -1,6 +1,6 @@
 import { DAY_MS } from "@sensocto/protocol";
 import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
-import type { TimeRange } from "../../storage/history/read/stored-hours.ts";
+import type { TimeRange } from "../reading/signal.ts";
 import {
 	isReset,
 	type MeterKind,

@@ -1,5 +1,5 @@
 import { DAY_MS } from "@sensocto/protocol";
-import type { TimeRange } from "../../storage/history/read/stored-hours.ts";
+import type { TimeRange } from "../reading/signal.ts";
 import {
 	countWhile,
 	type MeterKind,

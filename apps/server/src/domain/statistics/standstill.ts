@@ -1,5 +1,5 @@
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "@sensocto/protocol";
-import type { TimeRange } from "../../storage/history/read/stored-hours.ts";
+import type { TimeRange } from "../reading/signal.ts";
 import { countWhile, MAX_DAY_MS, type Readings } from "./meter-readings.ts";
 
 /** Days are compared in slots of this length. */

@@ -97,7 +97,7 @@ export function thresholdsPart(
 	const access = policyAccess({
 		identityOf: (id) => roles.identityOf(id),
 		resourceOf: (id) => ownership.resource(id),
-		clockOffsetOf: (id) => opener.clockOffsetOf(id),
+		opener,
 		isDeleted: (id) => deleted.has(id),
 	});
 	const view = (threshold: Threshold) => {

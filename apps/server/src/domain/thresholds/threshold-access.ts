@@ -1,7 +1,8 @@
 import { isOutOfReach } from "@sensocto/protocol";
 import type { Identity } from "../../policy/identity.ts";
-import { may, readableRanges, seesLatest } from "../../policy/may.ts";
+import { may } from "../../policy/may.ts";
 import type { SensorResource } from "../../policy/resources.ts";
+import type { SignalOpener } from "../reading/signal-opener.ts";
 import { withoutValue } from "./alarm-state.ts";
 import type { Threshold } from "./thresholds.ts";
 
@@ -21,15 +22,15 @@ export interface ThresholdAccess {
 export interface PolicyAccessContext {
 	readonly identityOf: (personId: string) => Identity;
 	readonly resourceOf: (sensorId: string) => SensorResource;
-	readonly clockOffsetOf: (sensorId: string) => number;
+	readonly opener: Pick<SignalOpener, "lastValueFilter">;
 	readonly isDeleted: (sensorId: string) => boolean;
 }
 
 /** Returns the access that the policy gives to the owners of thresholds. */
 export function policyAccess({
-	clockOffsetOf,
 	identityOf,
 	isDeleted,
+	opener,
 	resourceOf,
 }: PolicyAccessContext): ThresholdAccess {
 	return {
@@ -39,17 +40,7 @@ export function policyAccess({
 			return isDeleted(sensorId) ? "sensor_gone" : null;
 		},
 		knowsSensor: ({ owner, sensorId }) => may(identityOf(owner), "see past", resourceOf(sensorId)),
-		sampleFilter({ owner, sensorId }) {
-			const who = identityOf(owner);
-			const sensor = resourceOf(sensorId);
-			let ranges: ReturnType<typeof readableRanges> | undefined;
-			return (deviceMs) => {
-				if (seesLatest(who, sensor, deviceMs)) return true;
-				// A pause in any room withholds a latest value from all viewers, but the owner's room may have a grant for it.
-				ranges ??= readableRanges(who, sensor, clockOffsetOf(sensorId));
-				return ranges.some(({ from, to }) => from <= deviceMs && deviceMs <= to);
-			};
-		},
+		sampleFilter: ({ owner, sensorId }) => opener.lastValueFilter(identityOf(owner), sensorId),
 	};
 }
 

@@ -1,10 +1,7 @@
-import { LIMITS, SensoctoError } from "@sensocto/protocol";
+import { SensoctoError } from "@sensocto/protocol";
 import { z } from "zod";
-import type { TimeRange } from "../../storage/history/read/stored-hours.ts";
+import { ALL_TIME, type TimeRange } from "../../domain/reading/signal.ts";
 import { instant } from "./instant.ts";
-
-/** The range of valid sample times, in ms. */
-const ALWAYS = { from: -62_135_596_800_000, to: LIMITS.timestampMs };
 
 /** Query parameters for a time range that defaults to all stored samples. */
 export const rangeParameters = {
@@ -14,7 +11,7 @@ export const rangeParameters = {
 
 /** @throws SensoctoError `invalid_range` */
 export function readRange(query: { from?: number | undefined; to?: number | undefined }): TimeRange {
-	const { from = ALWAYS.from, to = ALWAYS.to } = query;
+	const { from = ALL_TIME.from, to = ALL_TIME.to } = query;
 	checkRange(from, to);
 	return { from, to };
 }

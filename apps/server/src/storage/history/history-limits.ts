@@ -131,3 +131,6 @@ export const SECTION_MS = 300_000;
 
 /** Two samples are separated by a gap if they are more than this many expected sampling intervals apart. */
 export const GAP_INTERVALS = 3;
+
+/** The range of valid sample times, in ms. */
+export const ALL_TIME = { from: HISTORY.time.min, to: HISTORY.time.max };

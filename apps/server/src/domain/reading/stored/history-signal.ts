@@ -4,7 +4,7 @@ import { clipRanges, intersectRanges } from "../../../policy/grants.ts";
 import { fieldNames, findSeries, type HistoryReader } from "../../../storage/history/read/history-reader.ts";
 import { MinuteReader } from "../../../storage/history/read/minute-reader.ts";
 import type { StoredSeries } from "../../../storage/history/read/stored-series.ts";
-import { ALL_TIME, readSignal, type StoredSignal } from "../../../storage/history/read/stored-signals.ts";
+import { readSignal, type StoredSignal } from "../../../storage/history/read/stored-signals.ts";
 import type { DisplaySettingsStore } from "../../sensor-index/display-settings.ts";
 import type { Registry } from "../../sensor-index/registry.ts";
 import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
@@ -19,7 +19,7 @@ import type {
 	SignalDescription,
 	TimeRange,
 } from "../signal.ts";
-import { touches } from "../signal.ts";
+import { ALL_TIME, touches } from "../signal.ts";
 import type { SignalCatalogue } from "../signal-catalogue.ts";
 import { HistoryRecall } from "./history-recall.ts";
 import { readRanges } from "./read-ranges.ts";

@@ -3,6 +3,7 @@ import type pg from "pg";
 import { clipRanges, intersectRanges, subtractRanges } from "../../../policy/grants.ts";
 import type { FetchFile } from "../../../storage/history/files/restore-day.ts";
 import type { Interval } from "../../../storage/history/gap-reasons.ts";
+import { ALL_TIME } from "../../../storage/history/history-limits.ts";
 import { edgeSample, edgeTime } from "../../../storage/history/read/edge-sample.ts";
 import {
 	findSeries,
@@ -14,7 +15,6 @@ import {
 import { readGapCauses } from "../../../storage/history/read/read-gap-causes.ts";
 import type { TimeRange } from "../../../storage/history/read/stored-hours.ts";
 import { gapMs, type StoredSeries } from "../../../storage/history/read/stored-series.ts";
-import { ALL_TIME } from "../../../storage/history/read/stored-signals.ts";
 
 type Outage = NonNullable<HistoryResponse["outages"]>[number];
 

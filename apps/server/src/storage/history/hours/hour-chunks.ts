@@ -9,6 +9,8 @@ import { decodeChunk, READ_COLUMNS, READ_FIELDS, type StoredChunk, timestamp } f
 import { CopyRowReader } from "../read/copy-row-reader.ts";
 import { PACKED_COLUMNS } from "../write/copy-encoder.ts";
 
+export { timestamp };
+
 /** SQL expression for the time of a chunk's last sample. */
 export const LAST = "t0 + dt[cardinality(dt)] * interval '1 millisecond'";
 

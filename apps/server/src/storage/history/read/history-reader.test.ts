@@ -3,13 +3,13 @@ import { waitUntil } from "@sensocto/testkit";
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { CONNECTIONS } from "../../../infrastructure/database/database.ts";
-import { HISTORY } from "../history-limits.ts";
+import { ALL_TIME, HISTORY } from "../history-limits.ts";
 import { RunningHistory } from "../testing/running-history.ts";
 import type { SeriesDescriptor } from "../write/descriptors.ts";
 import type { SensorHandle } from "../write/sensor-handle.ts";
 import { HistoryReader, type HistoryResponse } from "./history-reader.ts";
 import { MinMaxCollector } from "./point-collector.ts";
-import { ALL_TIME, findSignals, readSignal } from "./stored-signals.ts";
+import { findSignals, readSignal } from "./stored-signals.ts";
 
 const T = Date.UTC(2026, 0, 1, 23, 59);
 const ECG: SeriesDescriptor = {

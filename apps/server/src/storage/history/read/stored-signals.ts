@@ -1,5 +1,5 @@
 import type { BeatCorrection } from "@sensocto/formats";
-import { DAY_MS, HOUR_MS, LIMITS } from "@sensocto/protocol";
+import { DAY_MS, HOUR_MS } from "@sensocto/protocol";
 import type pg from "pg";
 import { startAfterSamples } from "./chunk-query.ts";
 import type { HistoryReader } from "./history-reader.ts";
@@ -112,9 +112,6 @@ async function endOfPage(
 	const next = await startAfterSamples(client, seriesId, range, samples);
 	return next === undefined ? range.to : Math.max(earliest, next - 1);
 }
-
-/** The range of valid sample times, in ms. */
-export const ALL_TIME: TimeRange = { from: -62_135_596_800_000, to: LIMITS.timestampMs };
 
 /** Returns the time in ms of a signal's first sample within ranges that are in order. */
 export async function firstTime(
