@@ -105,6 +105,7 @@ export const TARGETS: Readonly<Record<string, Targets>> = {
 	},
 	crowd: { "*: worst /health/live": NO_SLOWER, "history readers: rejected": atMost(0) },
 	"documents-1000": { "1 000 documents": atMost(400), "longest block": NO_SLOWER },
+	formulas: { "*, CPU time relative to SciPy": atMost(2) },
 	"fan-1-100": {
 		"ratio to Socket.IO": atLeast(15),
 		"ratio to Mosquitto": atLeast(15),

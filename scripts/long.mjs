@@ -13,6 +13,7 @@ const VARIANTS = {
 			"apps/server/test/protocol/rest-description.long.test.ts",
 			"apps/server/src/web/socket/fast-path/frame-scanner.test.ts",
 			"packages/formats/src/lab-files.long.test.ts",
+			"packages/formulas",
 			"packages/protocol",
 			"packages/room-doc",
 			"packages/supervision",
@@ -27,6 +28,7 @@ const VARIANTS = {
 			ACCESS_STEPS: "1000",
 			HOSTILE_FRAMES: "50000",
 			FUZZ_FILES: "300",
+			FORMULA_RUNS: "3000",
 		},
 	},
 	soak: {

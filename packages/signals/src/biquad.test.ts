@@ -23,6 +23,17 @@ describe("Biquad", () => {
 		},
 	);
 
+	it("filters a block with two filters as it would sample by sample", () => {
+		const pair = () => [Biquad.highPass(360, 1), Biquad.of([1, 1, 0], [3, -1, 0])] as const;
+		const samples = Float64Array.from({ length: 50 }, (_, index) => (index * 37) % 23);
+		const [first, second] = pair();
+		const expected = samples.map((x) => second.push(first.push(x)));
+		const [blockFirst, blockSecond] = pair();
+		blockFirst.filterWith(blockSecond, samples, 20);
+		blockFirst.filterWith(blockSecond, samples.subarray(20), 30);
+		expect(samples).toEqual(expected);
+	});
+
 	it("rejects a quality factor of 0", () => {
 		expect(() => Biquad.notch(360, 50, 0)).toThrow(RangeError);
 	});

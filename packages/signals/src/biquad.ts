@@ -23,6 +23,11 @@ export class Biquad {
 		this.#a2 = a[2] / a[0];
 	}
 
+	/** Filter with the numerator `b` and the denominator `a`, in ascending powers of z⁻¹. The caller ensures that it is stable. */
+	static of(b: readonly [number, number, number], a: readonly [number, number, number]): Biquad {
+		return new Biquad(b, a);
+	}
+
 	/** Low-pass with its −3 dB corner at `cornerHz` (Butterworth for the default `q`). */
 	static lowPass(samplingRateHz: number, cornerHz: number, q = Math.SQRT1_2): Biquad {
 		const { cos, alpha } = design(samplingRateHz, cornerHz, q);
@@ -79,6 +84,41 @@ export class Biquad {
 		}
 		this.#s1 = s1;
 		this.#s2 = s2;
+	}
+
+	/**
+	 * Filters the first `count` samples in place with this filter and then with `next`. The result equals that of two
+	 * calls of {@link filter}, but the processor can overlap the two recursions.
+	 */
+	filterWith(next: Biquad, samples: Float64Array, count: number): void {
+		const b0 = this.#b0;
+		const b1 = this.#b1;
+		const b2 = this.#b2;
+		const a1 = this.#a1;
+		const a2 = this.#a2;
+		const nextB0 = next.#b0;
+		const nextB1 = next.#b1;
+		const nextB2 = next.#b2;
+		const nextA1 = next.#a1;
+		const nextA2 = next.#a2;
+		let s1 = this.#s1;
+		let s2 = this.#s2;
+		let nextS1 = next.#s1;
+		let nextS2 = next.#s2;
+		for (let i = 0; i < count; i++) {
+			const x = samples[i]!;
+			const y = b0 * x + s1;
+			s1 = b1 * x - a1 * y + s2;
+			s2 = b2 * x - a2 * y;
+			const z = nextB0 * y + nextS1;
+			nextS1 = nextB1 * y - nextA1 * z + nextS2;
+			nextS2 = nextB2 * y - nextA2 * z;
+			samples[i] = z;
+		}
+		this.#s1 = s1;
+		this.#s2 = s2;
+		next.#s1 = nextS1;
+		next.#s2 = nextS2;
 	}
 
 	/** Resets the filter to the steady state for a constant input of `level`, which avoids a start-up transient. */

@@ -1,0 +1,66 @@
+import { DAY_S } from "@sensocto/protocol";
+import { evenPaceOf } from "./even-pace.ts";
+import { MIN_LEAD_HZ } from "./formula-input.ts";
+
+/** How a signal is sampled. */
+export interface Sampling {
+	readonly maxGapS: number;
+	/** Null unless the signal is evenly sampled at 1 Hz or more. */
+	readonly rateHz: number | null;
+}
+
+/** The gaps that can be proposed, in seconds. The shortest one lets a filter bridge a few lost packets. */
+const GAPS_S = [
+	...[2, 5, 10, 30],
+	...[1, 2, 5, 10, 30].map((minutes) => minutes * 60),
+	...[1, 2, 3, 6, 12].map((hours) => hours * 3_600),
+	...[1, 2, 3, 7, 14, 31].map((days) => days * DAY_S),
+];
+
+/** The gap of a signal whose intervals are not known yet, as in the statistics. */
+const DEFAULT_GAP_S = 7_200;
+
+/** With fewer samples, a declared rate is more reliable than a measured one. */
+const MIN_SAMPLES_AGAINST_DECLARED = 256;
+
+/** A gap lasts at least this many typical intervals, so that two lost readings in a row are bridged. */
+const TYPICAL_INTERVALS = 3;
+
+/** The share of an irregular signal's intervals that count as outages. The nights of a light sensor are about 1 %. */
+const OUTAGE_SHARE = 0.0025;
+
+/** Of this many intervals or more, at least the longest one counts as an outage. This is a guess. */
+const MIN_INTERVALS_WITH_OUTAGE = 20;
+
+/** The factor by which a gap exceeds the longest interval that is no outage. */
+const MARGIN = 2;
+
+/**
+ * Proposes the maximum gap and the rate of an input from its recent samples. A few thousand are enough.
+ *
+ * The rate is that of the device's clock: late packets, lost packets and pauses do not lower it. The gap of an irregular
+ * signal covers nearly all of its intervals, so a set point that is sent only on change stays known.
+ *
+ * @param times ascending, in ms
+ * @param declaredHz the rate that the device states. It applies while there are too few samples to measure one.
+ * @example
+ * const formula = new Formula("highpass(x, 1)", [{ name: "x", ...proposeSampling(times) }]);
+ */
+export function proposeSampling(times: Float64Array, declaredHz: number | null = null): Sampling {
+	const intervals = times.subarray(1).map((time, index) => time - times[index]!);
+	intervals.sort();
+	const pace = evenPaceOf(times, intervals);
+	if (pace !== null && pace.rateHz >= MIN_LEAD_HZ)
+		return { maxGapS: gapAbove(TYPICAL_INTERVALS * pace.arrivalMs), rateHz: pace.rateHz };
+	const isUnmeasured = pace === null && times.length < MIN_SAMPLES_AGAINST_DECLARED;
+	if (isUnmeasured && declaredHz !== null && declaredHz >= MIN_LEAD_HZ)
+		return { maxGapS: gapAbove((TYPICAL_INTERVALS * 1_000) / declaredHz), rateHz: declaredHz };
+	if (intervals.length === 0) return { maxGapS: DEFAULT_GAP_S, rateHz: null };
+	const typicalMs = intervals[intervals.length >> 1]!;
+	const outages =
+		intervals.length < MIN_INTERVALS_WITH_OUTAGE ? 0 : Math.ceil(OUTAGE_SHARE * intervals.length);
+	const longMs = intervals.at(-1 - outages)!;
+	return { maxGapS: gapAbove(Math.max(TYPICAL_INTERVALS * typicalMs, MARGIN * longMs)), rateHz: null };
+}
+
+const gapAbove = (ms: number): number => GAPS_S.find((seconds) => 1_000 * seconds >= ms) ?? GAPS_S.at(-1)!;

@@ -1,0 +1,42 @@
+import type { Step } from "./step.ts";
+import { WeightedValues } from "./weighted-values.ts";
+import { WEIGHT_TOLERANCE, type WindowRows } from "./window-rows.ts";
+
+/** Computes the weighted median of a window, and the lower of two middle values, in logarithmic time per row. */
+export class Median implements Step {
+	readonly rows: WindowRows;
+	readonly #operand: Float64Array;
+	readonly #inner = new WeightedValues();
+	/** Number of rows from the first inner row of the latest window to the end of its block. */
+	#keptRows = 0;
+
+	constructor(operand: Float64Array, rows: WindowRows) {
+		this.rows = rows;
+		this.#operand = operand;
+	}
+
+	run(blockTimes: Float64Array, count: number, out: Float64Array): void {
+		const { rows } = this;
+		rows.slide(blockTimes, this.#operand, count);
+		const { blockStart, edgeWeights, firsts, ownRows, totalWeights, values, weights } = rows;
+		const inner = this.#inner;
+		let first = blockStart - this.#keptRows;
+		for (let row = 0; row < count; row++) {
+			const newest = blockStart + row + ownRows - 1;
+			if (newest >= first) inner.add(values[newest]!, weights[newest]!);
+			for (; first < firsts[row]!; first++) inner.remove(values[first]!, weights[first]!);
+			const half = totalWeights[row]! / 2 - WEIGHT_TOLERANCE;
+			out[row] = half > 0 ? this.#valueAt(half, first - 1, edgeWeights[row]!) : Number.NaN;
+		}
+		this.#keptRows = blockStart + count - first;
+	}
+
+	/** Returns the value at which the inner rows and the edge reach a cumulative weight. */
+	#valueAt(weight: number, edge: number, edgeWeight: number): number {
+		const withoutEdge = this.#inner.valueAt(weight);
+		if (edgeWeight === 0) return withoutEdge;
+		const edgeValue = this.rows.values[edge]!;
+		if (withoutEdge <= edgeValue) return withoutEdge;
+		return Math.max(edgeValue, this.#inner.valueAt(weight - edgeWeight));
+	}
+}
