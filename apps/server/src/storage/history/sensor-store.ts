@@ -190,7 +190,12 @@ export class SensorStore {
 			where a.place <= ${LIMITS.attributesPerSensor}
 			order by a.sensor_id, a.created_at, a.series_id`.execute(kysely);
 		const newest = await newestSamples(kysely, rows);
-		const interrupted = await interruptedSeries(kysely, [...newest.values()]);
+		// A derived signal can be unknown for hours, and no device's value can change its type.
+		const measured = rows.filter(({ provenance }) => provenance !== "derived");
+		const interrupted = await interruptedSeries(
+			kysely,
+			measured.flatMap(({ series_id }) => newest.get(series_id) ?? []),
+		);
 		return rows.map((row) => ({
 			...row,
 			newest: newest.get(row.series_id),
