@@ -65,6 +65,18 @@ test("a recording is previewed, imported and exported", async ({ page }) => {
 		.filter((line) => line !== "" && !line.startsWith("#"));
 	expect(rows).toHaveLength(121);
 	expect(rows[1]).toBe("2024-05-01T08:00:00.000Z,1714550400000,60.5");
+
+	await page.getByTestId("export").click();
+	await page.getByTestId("export-aligned").check();
+	await expect(page.getByTestId("export-step").locator("option:checked")).toHaveText(/^1(\.0)? s$/);
+	await page.getByTestId("export-step").selectOption("60000");
+	await page.screenshot({ path: test.info().outputPath("aligned.png") });
+	const aligned = page.waitForEvent("download");
+	await page.getByTestId("export-save").click();
+	expect(readFileSync(await (await aligned).path(), "utf8").match(/^2024.{20}/gm)).toEqual([
+		"2024-05-01T08:00:00.000Z",
+		"2024-05-01T08:01:00.000Z",
+	]);
 });
 
 test("a dropped file is imported by keyboard on a phone after entering the missing sample rate", async ({

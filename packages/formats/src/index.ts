@@ -9,8 +9,15 @@ export type {
 	ExportedSignal,
 	SamplePage,
 } from "./export/exported-signals.ts";
+export { type HoldsUntil, inSteps, isState, type Steps } from "./export/in-steps.ts";
 export { leadingTimes } from "./export/leading-times.ts";
-export { EXPORT_FORMATS, type ExportFormat, type FileWriter, WRITERS } from "./export/writers.ts";
+export {
+	EXPORT_FORMATS,
+	type ExportFormat,
+	type FileWriter,
+	TABLE_FORMATS,
+	WRITERS,
+} from "./export/writers.ts";
 export { type BeatInterval, correctBeats, withCorrectedBeats } from "./heart/correct-beats.ts";
 export { beatRuns, intervalRuns, splitAtGaps } from "./heart/stored-beats.ts";
 export { mergeRecipes } from "./import-options.ts";

@@ -186,6 +186,14 @@ describe.each(INTERPRETERS)("the package with %s", { timeout: 120_000 }, (_, int
 		await outputOf(interpreter, "-m", "mypy", config, "example.py", "source/src");
 	});
 
+	it("reads a history in steps", async () => {
+		const body = `time_ms,level\n${[0, 500, 2_000].map((ms) => `${1_700_000_000_000 + ms},${ms}`).join("\n")}`;
+		await rig.server.request("/api/sensors/steps/data", { method: "POST", body });
+		expect(await python(`print(list(client.history("steps", every_ms=1000)["level"]))`)).toMatch(
+			/\[250(\.0)?, 500(\.0)?, 2000(\.0)?\]/,
+		);
+	});
+
 	it("keeps a participant in the host's report until they withdraw", { timeout: 240_000 }, async () => {
 		const program = path.join(import.meta.dirname, "../harness/python-participant.py");
 		const scenario = await ParticipantScenario.create((args) => run(interpreter, [program, ...args]));

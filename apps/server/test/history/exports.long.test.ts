@@ -1,4 +1,5 @@
 import { CATALOGUE } from "@sensocto/protocol";
+import { parquetReadObjects } from "hyparquet";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { TestServer } from "../launch-server.ts";
 
@@ -218,4 +219,30 @@ it("rejects a request for something that does not exist, and names it", async ()
 		[422, "validation_failed"],
 		[422, "invalid_range"],
 	]);
+});
+
+it("aligns sensors in steps, and fills the first step from before the range", async () => {
+	const query = `sensors=attic,walk&attributes=step,state&every_ms=2000&from=${T0 + 2_000}&to=${T0 + 5_999}`;
+	const lines = (await get(query)).content.toString().trim().split("\r\n");
+	expect(lines.filter((line) => !line.startsWith("#")).slice(1)).toEqual([
+		`2025-01-01T00:00:02.000Z,${T0 + 2_000},2.5,mark 0`,
+		`2025-01-01T00:00:04.000Z,${T0 + 4_000},4.5,mark 0`,
+	]);
+});
+
+it.each([
+	["every_ms=1000&format=edf", "needs one of the formats"],
+	["every_ms=0.01", "Choose a longer step"],
+	["every_ms=0", "every_ms"],
+])("rejects the table %s", async (query, cause) => {
+	const { content, status } = await get(`sensors=attic&${query}`);
+	expect([status, content.toString()]).toEqual([422, expect.stringContaining(cause)]);
+});
+
+it("exports Parquet", async () => {
+	const { content, headers } = await get("sensors=attic&format=parquet&every_ms=60000");
+	const rows = await parquetReadObjects({ file: new Uint8Array(content).buffer });
+	expect(headers.get("content-disposition")).toContain("attic.parquet");
+	expect(rows).toHaveLength(50);
+	expect(rows[0]).toEqual({ time_utc: new Date(T0), temp: 22.020834, step: 2.9, state: "mark 0" });
 });

@@ -6,6 +6,7 @@ export const EXPORT_FORMATS = {
 	csv: "CSV, one column per signal",
 	"csv-long": "CSV, one row per value",
 	ndjson: "JSON Lines, for scripts",
+	parquet: "Parquet, for large tables",
 	edf: "EDF+, for waveforms",
 	bids: "BIDS dataset, for sharing",
 	events: "Events table, with annotations",
@@ -15,6 +16,9 @@ export const EXPORT_FORMATS = {
 
 /** One of {@link EXPORT_FORMATS}. */
 export type ExportFormat = keyof typeof EXPORT_FORMATS;
+
+/** The formats that can hold an aligned table. */
+export const TABLE_FORMATS: readonly ExportFormat[] = ["csv", "csv-long", "ndjson", "parquet"];
 
 /**
  * Downloads an exported file.

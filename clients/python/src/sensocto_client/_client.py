@@ -113,12 +113,14 @@ class Client:
         *,
         start: Time | None = None,
         end: Time | None = None,
+        every_ms: float | None = None,
     ) -> pandas.DataFrame:
         """Returns stored samples at full resolution, with one row per time (UTC) and one column per signal.
 
         A vector has a column per field, such as `accelerometer.x`. `attrs["signals"]` has each signal's unit and origin.
+        With `every_ms`, the server aligns the signals, and each row is a step of that length.
         """
-        return data_frame(self._export(sensor_id, attributes, start, end))
+        return data_frame(self._export(sensor_id, attributes, start, end, every_ms))
 
     def series(
         self,
@@ -136,13 +138,19 @@ class Client:
         return series(self._export(sensor_id, attribute, start, end), attribute, field)
 
     def _export(
-        self, sensor_id: str, attributes: str | Iterable[str] | None, start: Time | None, end: Time | None
+        self,
+        sensor_id: str,
+        attributes: str | Iterable[str] | None,
+        start: Time | None,
+        end: Time | None,
+        every_ms: float | None = None,
     ) -> Iterator[dict[str, Any]]:
         query = {
             "sensors": id_list(sensor_id),
             "attributes": id_list(attributes),
             "from": None if start is None else math.floor(unix_ms(start)),
             "to": None if end is None else math.ceil(unix_ms(end)),
+            "every_ms": every_ms,
             "format": "ndjson",
         }
         return self._server.records("/api/export", query)

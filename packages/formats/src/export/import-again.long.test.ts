@@ -199,7 +199,7 @@ function comparable(signals: readonly ReturnType<typeof imported>[], isUndated: 
 	return sensors.map((own) => own.sort(order)).sort(order);
 }
 
-it.each(EXPORT_FORMATS)(
+it.each(EXPORT_FORMATS.filter((format) => format !== "parquet"))(
 	"%s imports again with the same sensors, names, types, units, times and values",
 	async (format) => {
 		const { extension, write } = WRITERS[format];

@@ -54,6 +54,7 @@ export function valueWriter(signal: ExportedSignal, encode: (value: JsonValue) =
 	};
 }
 
-function typeOf({ attributeId, attributeType }: ExportedSignal): AttributeType {
+/** Returns the catalogue's entry for a signal. */
+export function typeOf({ attributeId, attributeType }: Omit<ExportedSignal, "read">): AttributeType {
 	return typeOfAttribute({ attribute_id: attributeId, attribute_type: attributeType });
 }

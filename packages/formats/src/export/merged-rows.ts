@@ -15,7 +15,8 @@ export interface Cursor {
  */
 export type WriteRow = (out: TextBytes, time: number, cursors: readonly Cursor[]) => void;
 
-class Position implements Cursor {
+/** Steps through a signal's pages. Its time is infinite after the last sample. */
+export class Position implements Cursor {
 	readonly signal: ExportedSignal;
 	readonly #pages: AsyncIterator<SamplePage>;
 	page: SamplePage = { times: new Float64Array(0), values: [] };

@@ -2,16 +2,30 @@ import { writeBids } from "../bids/write-bids.ts";
 import { writeEdf } from "../edf/write-edf.ts";
 import { writeRr } from "../heart/write-rr.ts";
 import { writeNdjson } from "../json/write-ndjson.ts";
+import { writeParquet } from "../parquet/write-parquet.ts";
 import { writeLongTable, writeTable } from "../table/write-table.ts";
 import { writeGpx } from "../xml/write-gpx.ts";
 import { writeEvents } from "./events.ts";
 import type { Exported, WriteFile } from "./exported-signals.ts";
 
 /** The supported export formats. */
-export const EXPORT_FORMATS = ["csv", "csv-long", "ndjson", "edf", "rr", "gpx", "events", "bids"] as const;
+export const EXPORT_FORMATS = [
+	"csv",
+	"csv-long",
+	"ndjson",
+	"edf",
+	"rr",
+	"gpx",
+	"events",
+	"bids",
+	"parquet",
+] as const;
 
 /** One of {@link EXPORT_FORMATS}. */
 export type ExportFormat = (typeof EXPORT_FORMATS)[number];
+
+/** The formats that can hold an aligned table. */
+export const TABLE_FORMATS: readonly ExportFormat[] = ["csv", "csv-long", "ndjson", "parquet"];
 
 /** A format's writer, content type and file extension. */
 export interface FileWriter {
@@ -34,6 +48,7 @@ export const WRITERS: Readonly<Record<ExportFormat, FileWriter>> = {
 	gpx: { write: writeGpx, contentType: "application/gpx+xml", extension: "gpx" },
 	events: { write: writeEvents, ...CSV, extension: "events.csv" },
 	bids: { write: writeBids, contentType: "application/zip", extension: "zip" },
+	parquet: { write: writeParquet, contentType: "application/vnd.apache.parquet", extension: "parquet" },
 };
 
 function textWriter(

@@ -15,6 +15,7 @@ import { firstTime, type Signal, type TimeRange } from "../reading/signal.ts";
 import type { SignalOpener } from "../reading/signal-opener.ts";
 import type { Annotations } from "../rooms/annotations/annotations.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
+import { alignSignals } from "./aligned-table.ts";
 import { writeOnThread } from "./export-thread.ts";
 import { peopleNames } from "./people-names.ts";
 import { inTimeSlices } from "./sliced-signal.ts";
@@ -30,8 +31,8 @@ const MAX_PAGE_SAMPLES = 50_000;
 /** Maximum page of a scalar signal in a file. Each page costs five queries, and also reads the preceding minute. */
 const MAX_SCALAR_PAGE_SAMPLES = 200_000;
 
-/** The formats that collect and sort all events before they write, which would block the main thread. */
-const ON_THREAD: ReadonlySet<ExportFormat> = new Set(["bids", "events"]);
+/** The formats that collect and sort all events before they write, or compress many rows at once, which would block the main thread. */
+const ON_THREAD: ReadonlySet<ExportFormat> = new Set(["bids", "events", "parquet"]);
 
 /** The content and format of an export. */
 export interface ExportRequest {
@@ -43,6 +44,8 @@ export interface ExportRequest {
 	readonly format: ExportFormat;
 	/** Inclusive range in device time, in ms. */
 	readonly range: TimeRange;
+	/** The step of an aligned table, in ms. Without it, the file has the samples. */
+	readonly everyMs?: number | undefined;
 	/** Whether RR intervals include the owner's corrections. */
 	readonly isCorrected: boolean;
 	/** Whether a BIDS dataset keeps the details that may identify people. */
@@ -77,12 +80,13 @@ export class Exports {
 	/**
 	 * Starts an export. The file is generated as fast as the caller consumes it.
 	 * @throws SensoctoError `sensor_not_found`, `attribute_not_found`, `history_not_shared`, `nothing_to_export`,
-	 * `storage_unavailable`, `too_many_analyses`
+	 * `storage_unavailable`, `too_many_analyses`, `validation_failed`
 	 */
 	async write(
 		who: Identity,
 		{
 			attributeIds,
+			everyMs,
 			format,
 			isCheck,
 			isCorrected,
@@ -94,11 +98,14 @@ export class Exports {
 	): Promise<AsyncGenerator<string | Uint8Array>> {
 		const { clock, opener } = this.#context;
 		const sensors = await opener.openSensors(who, sensorIds, { attributeIds, isAudited: false });
-		const found = sensors.flatMap(({ signals }) => signals.map((signal) => ({ signal, ranges: [range] })));
+		const found = sensors.flatMap(({ signals }) => signals);
 		if (found.length === 0)
 			throw new SensoctoError("nothing_to_export", { received: phrase`These sensors have no stored data` });
-		const stored = await forFile(found);
-		const signals = isCorrected ? stored.map(withCorrectedBeats) : stored;
+		checkCount(found.length);
+		const aligned = everyMs === undefined ? undefined : await alignSignals(found, range, everyMs);
+		const stored = await forFile(aligned ?? found.map((signal) => ({ signal, ranges: [range] })));
+		const corrected = isCorrected ? stored.map(withCorrectedBeats) : stored;
+		const signals = corrected.map((signal, index) => aligned?.[index]?.align(inTimeSlices(signal)) ?? signal);
 		const offsets = new Map(sensors.map(({ id, storedOffsetMs }) => [id, storedOffsetMs ?? 0]));
 		const notes = await this.#notesOf(who, offsets, range);
 		const participants = new Map(sensors.map(({ id, requestedId }) => [id, labels.get(requestedId)]));
@@ -144,6 +151,7 @@ export class Exports {
 			for (const signal of sensor.signals)
 				if ((await firstTime(signal, ranges)) !== undefined) selected.push({ signal, ranges });
 		}
+		checkCount(selected.length);
 		return (await forFile(selected)).map(withCorrectedBeats).map(inTimeSlices);
 	}
 
@@ -189,12 +197,15 @@ export class Exports {
 	}
 }
 
+function checkCount(signals: number): void {
+	if (signals > MAX_SIGNALS)
+		throw new SensoctoError("nothing_to_export", {
+			received: phrase`A file can contain at most ${MAX_SIGNALS} signals, but ${signals} were selected`,
+		});
+}
+
 /** Prepares the signals of one file, with the rates that it may state. */
 async function forFile(selected: readonly Selection[]): Promise<ExportedSignal[]> {
-	if (selected.length > MAX_SIGNALS)
-		throw new SensoctoError("nothing_to_export", {
-			received: phrase`A file can contain at most ${MAX_SIGNALS} signals, but ${selected.length} were selected`,
-		});
 	const signals: ExportedSignal[] = [];
 	for (const { ranges, signal } of selected) {
 		const { fields, precision } = await signal.describe();

@@ -1,6 +1,6 @@
 import { Readable } from "node:stream";
-import { EXPORT_FORMATS, WRITERS } from "@sensocto/formats";
-import { LIMITS, SensoctoError } from "@sensocto/protocol";
+import { EXPORT_FORMATS, TABLE_FORMATS, WRITERS } from "@sensocto/formats";
+import { DAY_MS, LIMITS, SensoctoError } from "@sensocto/protocol";
 import { z } from "zod";
 import type { Exports } from "../../domain/exports/exports.ts";
 import { idList } from "../../infrastructure/id-list.ts";
@@ -30,6 +30,14 @@ const querystring = z.object({
 		.enum(["corrected", "stored"])
 		.default("corrected")
 		.describe("Whether RR intervals include the owner's manual corrections."),
+	every_ms: z.coerce
+		.number()
+		.min(0.01)
+		.max(366 * DAY_MS)
+		.optional()
+		.describe(
+			"Aligns the signals in steps of this length, in ms. See [the manual](/help/files#aligned-tables).",
+		),
 	format: z.enum(EXPORT_FORMATS).default("csv").describe("File format. See [the manual](/help/files)."),
 });
 
@@ -60,12 +68,17 @@ export async function exportRoutes(app: TypedApp, exports: Exports): Promise<voi
 			const labels = query.participants?.split(",");
 			if (labels !== undefined && labels.length !== sensors.length)
 				throw new SensoctoError("validation_failed", { received: "participants needs one label per sensor" });
+			if (query.every_ms !== undefined && !TABLE_FORMATS.includes(format))
+				throw new SensoctoError("validation_failed", {
+					received: `every_ms needs one of the formats ${TABLE_FORMATS.join(", ")}`,
+				});
 			const content = await exports.write(identity, {
 				sensorIds: [...new Set(sensors)],
 				participants: new Map(sensors.map((id, index) => [id, labels?.[index]])),
 				attributeIds: attributes,
 				format,
 				range,
+				everyMs: query.every_ms,
 				isCorrected: query.beats === "corrected",
 				keepsDetails: query.details === "keep",
 				isCheck: method === "HEAD",

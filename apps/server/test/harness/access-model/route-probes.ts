@@ -51,6 +51,8 @@ export interface Subjects {
 	readonly to: number;
 	/** Times whose neighbouring samples are requested. */
 	readonly instants: readonly number[];
+	/** The steps of aligned tables, in ms. The marker test has none, because a mean of markers could be another marker. */
+	readonly stepsMs?: readonly number[];
 }
 
 /** Returns the sensors in an order that changes with the step, so that each of them is paired with every other in turn. */
@@ -105,6 +107,7 @@ function candidates(subjects: Subjects): Record<string, readonly unknown[]> {
 		...all("sessions/:id reports/:id session", sessions),
 		...all("resource", ["sensors", "audit_log"]),
 		...all("q", subjects.searches),
+		...all("every_ms", subjects.stepsMs ?? []),
 		...all("from", [subjects.from]),
 		...all("to at", [subjects.to]),
 		...all(HISTORY, [{}, { ...forPlots, max_points: 4 }, ...instants]),

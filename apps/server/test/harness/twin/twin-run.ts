@@ -236,7 +236,12 @@ export class TwinRun {
 		const attributes = [...new Set([...own, ...SECRET_SIGNALS])].sort();
 		const ofSignals = this.#routes.filter(({ url }) => url.includes(":attribute"));
 		const probes = [
-			...probesOf(this.#routes, { ...common, sensors: [...this.#devices.keys()], attributes }),
+			...probesOf(this.#routes, {
+				...common,
+				sensors: [...this.#devices.keys()],
+				attributes,
+				stepsMs: [1_000, 60_000],
+			}),
 			...probesOf(ofSignals, {
 				...common,
 				sensors: [`sync:${this.room.id}`],
@@ -246,7 +251,7 @@ export class TwinRun {
 		// Bob's sensor is the same in both runs.
 		const isAboutBob = (path: string): boolean => path.includes(this.#bobsId) && !path.includes("%2C");
 		const isWanted = ({ isSecondary, path }: Probe): boolean =>
-			!isSecondary || /only=concerns|neighbours=true/.test(path);
+			!isSecondary || /only=concerns|neighbours=true|every_ms=1000/.test(path);
 		for (const probe of probes.filter((each) => isWanted(each) && !isAboutBob(each.path))) {
 			const { status, text } = await this.#stepped.during(sendProbe(this.#reader, this.#limited(probe)));
 			expect(status, `${probe.path}: ${text}`).not.toBeOneOf([429, 500]);

@@ -3,15 +3,17 @@ import Download from "@lucide/svelte/icons/download";
 import type { SensorSummary } from "@sensocto/protocol";
 import { limitAdminAccess } from "../../api/admin-access.ts";
 import { Attempt } from "../../api/attempt.svelte.ts";
-import { EXPORT_FORMATS, type ExportFormat, saveDownload } from "../../api/export-api.ts";
+import { EXPORT_FORMATS, type ExportFormat, saveDownload, TABLE_FORMATS } from "../../api/export-api.ts";
 import { distinctLabels } from "../../charts/readout/primary-attribute.ts";
 import { session } from "../../stores/session.svelte.ts";
 import { counted } from "../../text/counted.ts";
+import { duration } from "../../text/duration.ts";
 import { word } from "../../text/word.ts";
 import DialogButton from "../../ui/dialog-button.svelte";
 import Problem from "../../ui/problem.svelte";
 import { sessionApi } from "../sessions/session-api.ts";
 import { EXPORT_RANGES, type ExportRangeKind, exportRange } from "./export-range.ts";
+import { proposeStepMs, STEPS_MS } from "./export-step.ts";
 
 interface Props {
 	sensors: readonly SensorSummary[];
@@ -43,6 +45,15 @@ const beats = $derived(
 // A value of its own, so that an update of the sensor does not reset the user's choice.
 const firstBeats = $derived(beats[0]?.attribute_id ?? "");
 let attribute = $derived(firstBeats);
+let isAligned = $state(false);
+let chosenStepMs = $state<number>();
+const isTable = $derived(TABLE_FORMATS.includes(format));
+const exported = $derived(
+	sensors
+		.flatMap((each) => each.attributes)
+		.filter((each) => attribute === "" || each.attribute_id === attribute),
+);
+const stepMs = $derived(chosenStepMs ?? proposeStepMs(exported));
 // svelte-ignore state_referenced_locally
 let choice = $state<{ period: ExportRangeKind; from: string; to: string }>({ period, from: "", to: "" });
 
@@ -54,6 +65,7 @@ async function save(close: () => void): Promise<void> {
 	// contains a comma.
 	if (sensors.length === 1) query.append("sensors", "");
 	query.set("format", format);
+	if (isTable && isAligned) query.set("every_ms", String(stepMs));
 	if (format === "bids" && keepsDetails) query.set("details", "keep");
 	if (only !== undefined && attribute !== "") query.set("attributes", attribute);
 	// Sample timestamps use the device's clock.
@@ -142,6 +154,27 @@ async function save(close: () => void): Promise<void> {
 						bind:value={choice.to}
 					>
 				</label>
+			{/if}
+			{#if isTable}
+				<label class="flex items-center gap-2.5">
+					<input type="checkbox" class="checkbox" data-testid="export-aligned" bind:checked={isAligned}>
+					<span>Align the signals in equal steps</span>
+				</label>
+				{#if isAligned}
+					<label class="field">
+						Step
+						<select
+							class="select"
+							data-testid="export-step"
+							bind:value={() => stepMs, (ms) => (chosenStepMs = ms)}
+						>
+							{#each STEPS_MS as ms (ms)}
+								<option value={ms}>{duration(ms)}</option>
+							{/each}
+						</select>
+					</label>
+					<p>Each row has the mean of the step's samples, or else the last value. A text is the last one.</p>
+				{/if}
 			{/if}
 			{#if format === "bids"}
 				<p>Sensor names, file names, dates and private notes are never included.</p>

@@ -1,0 +1,177 @@
+import type { JsonValue } from "@sensocto/protocol";
+import type { ByteWriter, SchemaElement } from "hyparquet-writer";
+import { type Exported, type ExportedSignal, originOf } from "../export/exported-signals.ts";
+import { type Cursor, Position } from "../export/merged-rows.ts";
+import { shortNumber, utcText } from "../export/number-text.ts";
+import type { ColumnOrigin } from "../table/table-layout.ts";
+
+/** Limits of a row group, which is held in memory. */
+const GROUP = { rows: 131_072, cells: 1_000_000, textLength: 16_000_000 } as const;
+
+const TIME_COLUMN = "time_utc";
+
+const TIME_ELEMENT: SchemaElement = {
+	name: TIME_COLUMN,
+	type: "INT64",
+	repetition_type: "REQUIRED",
+	converted_type: "TIMESTAMP_MICROS",
+	logical_type: { type: "TIMESTAMP", isAdjustedToUTC: true, unit: "MICROS" },
+};
+
+type Cell = number | string | null;
+
+/** The rows that are not written yet. */
+class RowGroup {
+	times: bigint[] = [];
+	columns: Cell[][];
+	readonly #maxRows: number;
+	#textLength = 0;
+	#lastMicros: bigint | undefined;
+
+	constructor(width: number) {
+		this.columns = Array.from({ length: width }, () => []);
+		this.#maxRows = Math.min(GROUP.rows, Math.ceil(GROUP.cells / width));
+	}
+
+	get isFull(): boolean {
+		return this.times.length >= this.#maxRows || this.#textLength >= GROUP.textLength;
+	}
+
+	/** Adds an empty row. Its time is later than the previous row's, even if both would round to one microsecond. */
+	addRow(timeMs: number): void {
+		const wholeMs = Math.floor(timeMs);
+		const micros = BigInt(wholeMs) * 1_000n + BigInt(Math.round((timeMs - wholeMs) * 1_000));
+		const earliest = this.#lastMicros === undefined ? micros : this.#lastMicros + 1n;
+		this.#lastMicros = micros < earliest ? earliest : micros;
+		this.times.push(this.#lastMicros);
+		for (const column of this.columns) column.push(null);
+	}
+
+	/** Puts a sample into the last row. */
+	set(firstColumn: number, { index, page, signal }: Cursor): void {
+		const row = this.times.length - 1;
+		if (signal.precision === "json") {
+			const text = textOf(page.values[index] as JsonValue);
+			this.columns[firstColumn]![row] = text;
+			this.#textLength += text?.length ?? 0;
+			return;
+		}
+		const width = widthOf(signal);
+		for (let field = 0; field < width; field++) {
+			const value = page.values[index * width + field] as number;
+			// SQL's aggregates skip null, but not NaN.
+			this.columns[firstColumn + field]![row] = Number.isNaN(value)
+				? null
+				: shortNumber(value, signal.precision);
+		}
+	}
+
+	clear(): void {
+		this.times = [];
+		this.columns = this.columns.map(() => []);
+		this.#textLength = 0;
+	}
+}
+
+/** Writes a Parquet file with the rows, columns and values of the wide CSV table. Its metadata describes the columns. */
+export async function* writeParquet(exported: Exported): AsyncGenerator<Uint8Array> {
+	const { ByteWriter, ParquetWriter } = await import("hyparquet-writer");
+	const origins = columnsOf(exported.signals);
+	const bytes = new ByteWriter();
+	const file = new ParquetWriter({
+		writer: bytes,
+		schema: [{ name: "root", num_children: origins.length + 1 }, TIME_ELEMENT, ...origins.map(elementOf)],
+		kvMetadata: [{ key: "sensocto", value: JSON.stringify(metadataOf(exported, origins)) }],
+	});
+	for await (const { columns, times } of rowGroupsOf(exported.signals, origins.length)) {
+		const values = origins.map(({ column }, index) => ({ name: column, data: columns[index]! }));
+		const time = { name: TIME_COLUMN, data: times, encoding: "DELTA_BINARY_PACKED" } as const;
+		await file.write({ columnData: [time, ...values], rowGroupSize: times.length });
+		yield drain(bytes);
+	}
+	await file.finish();
+	yield drain(bytes);
+}
+
+/** Merges the signals in time order. Each group is valid until the next one is requested. */
+async function* rowGroupsOf(signals: readonly ExportedSignal[], width: number): AsyncGenerator<RowGroup> {
+	const positions = signals.map((signal) => new Position(signal));
+	const group = new RowGroup(width);
+	try {
+		for (;;) {
+			let time = Number.POSITIVE_INFINITY;
+			for (const position of positions) {
+				if (position.needsPage) await position.turn();
+				time = Math.min(time, position.time);
+			}
+			if (time === Number.POSITIVE_INFINITY) break;
+			group.addRow(time);
+			let column = 0;
+			for (const position of positions) {
+				if (position.time === time) {
+					group.set(column, position);
+					position.moveTo(position.index + 1);
+				}
+				column += widthOf(position.signal);
+			}
+			if (!group.isFull) continue;
+			yield group;
+			group.clear();
+		}
+		if (group.times.length > 0) yield group;
+	} finally {
+		for (const position of positions) await position.close();
+	}
+}
+
+const widthOf = ({ fields, precision }: ExportedSignal): number =>
+	precision === "json" ? 1 : Math.max(1, fields.length);
+
+function textOf(value: JsonValue): string | null {
+	return value === null || typeof value === "string" ? value : JSON.stringify(value);
+}
+
+/** Returns the columns with unique names. DuckDB and Spark ignore their case. */
+function columnsOf(signals: readonly ExportedSignal[]): ColumnOrigin[] {
+	const isOne = new Set(signals.map(({ sensorId }) => sensorId)).size === 1;
+	const taken = new Set([TIME_COLUMN]);
+	const unique = (wanted: string): string => {
+		let name = wanted;
+		for (let count = 2; taken.has(name.toLowerCase()); count++) name = `${wanted}_${count}`;
+		taken.add(name.toLowerCase());
+		return name;
+	};
+	return signals.flatMap((signal) => {
+		const name = isOne ? signal.attributeId : `${signal.sensorId}/${signal.attributeId}`;
+		if (signal.precision === "json" || signal.fields.length === 0) return [originOf(signal, unique(name))];
+		return signal.fields.map((field) => ({
+			...originOf(signal, unique(`${name}.${field.name}`), field.name),
+			unit: field.unit ?? signal.unit,
+		}));
+	});
+}
+
+function elementOf({ column: name, kind }: ColumnOrigin): SchemaElement {
+	if (kind === "number") return { name, type: "DOUBLE", repetition_type: "OPTIONAL" };
+	return { name, type: "BYTE_ARRAY", repetition_type: "OPTIONAL", converted_type: "UTF8" };
+}
+
+function metadataOf({ notes, nowMs }: Exported, columns: readonly ColumnOrigin[]): object {
+	return {
+		exported: utcText(nowMs),
+		columns,
+		notes: notes.map(({ atMs, author, text, untilMs }) => ({
+			at: utcText(atMs),
+			until: untilMs === null ? null : utcText(untilMs),
+			author,
+			text,
+		})),
+	};
+}
+
+/** Removes and returns the bytes that were written since the last call. */
+function drain(writer: ByteWriter): Uint8Array {
+	const bytes = writer.getBytes().slice();
+	writer.index = 0;
+	return bytes;
+}
