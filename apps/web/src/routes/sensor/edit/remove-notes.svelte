@@ -19,9 +19,9 @@ const remove = () =>
 
 <details>
 	<summary>Delete all notes</summary>
-	<p>This includes other people's private notes about this sensor, which you cannot read.</p>
+	<p class="mb-3">This includes other people's private notes about this sensor, which you cannot read.</p>
 	{#if step === "confirm"}
-		<p role="alert">Delete all notes about this sensor? They cannot be restored.</p>
+		<p class="mb-3" role="alert">Delete all notes about this sensor? They cannot be restored.</p>
 		<button type="button" class="btn btn-error" data-testid="remove-notes-really" onclick={remove}>
 			Delete
 		</button>
