@@ -102,6 +102,9 @@ export function* lastBlocks(builders: Iterable<BlockBuilder>): Generator<SampleB
  */
 const MAX_TICK_MS = 2_000;
 
+/** Returns whether numbers that share timestamps this many ms apart are spread evenly between them. */
+export const isClockTick = (stepMs: number): boolean => stepMs <= MAX_TICK_MS || stepMs === 60_000;
+
 /**
  * Makes equal timestamps unique, and returns whether there were any. If they come from a coarse clock or from
  * per-packet timestamps, the samples are spread evenly up to the next tick. Otherwise they are treated as simultaneous
@@ -119,7 +122,7 @@ function spread(times: Float64Array, next: number | undefined, isText: boolean):
 	let tick = groups.map(({ until }) => until).sort((a, b) => a - b)[(groups.length - 1) >> 1] ?? 1;
 	if (tick === Number.POSITIVE_INFINITY && !isText) tick = times[0]! % 1_000 === 0 ? 1_000 : 1;
 	const isClock =
-		shared > 2 && shared >= times.length / 4 && (tick <= MAX_TICK_MS || (tick === 60_000 && !isText));
+		shared > 2 && shared >= times.length / 4 && (isText ? tick <= MAX_TICK_MS : isClockTick(tick));
 	for (const { count, from, until } of groups) {
 		const span = isClock ? (until <= 1.5 * tick ? until : tick) : Math.min(until, 1);
 		for (let at = 1; at < count; at++) times[from + at] = times[from]! + (at * span) / count;

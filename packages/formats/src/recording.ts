@@ -181,12 +181,13 @@ export class Reading {
 	stored: ReadonlyMap<string, StoredColumn> = new Map();
 	/** The table of the current recording; empty for other formats. */
 	table: SourceTable = {};
-	readonly #nowMs: number;
+	/** The current time, in ms since 1970. */
+	readonly nowMs: number;
 	readonly #seen = new Set<string>();
 
 	/** @param nowMs the current time, in ms since 1970 */
 	constructor(nowMs: number, options: ReadOptions = {}) {
-		this.#nowMs = nowMs;
+		this.nowMs = nowMs;
 		this.recipe = recipeOfOptions(options);
 		this.options = { ...options, ...optionsOfRecipe(this.recipe) };
 	}
@@ -278,7 +279,7 @@ export class Reading {
 		const startMs = this.givenStart();
 		if (startMs !== undefined) return startMs;
 		// Most recordings are shorter than a day, so starting yesterday keeps them from extending into the future.
-		const start = (Math.floor(this.#nowMs / DAY_MS) - 1) * DAY_MS;
+		const start = (Math.floor(this.nowMs / DAY_MS) - 1) * DAY_MS;
 		this.note(
 			"start_assumed",
 			phrase`${file} has no start time, so ${new Date(start).toISOString()} was assumed. To change this, import it again with another start time.`,

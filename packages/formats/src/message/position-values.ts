@@ -10,15 +10,17 @@ const MEASURES: readonly (readonly [keys: RegExp, quantity: string])[] = [
 	[/^speed$/, "speed"],
 ];
 
-/** Returns whether a latitude and a longitude can be degrees. Some devices count longitudes from 0 to 360. */
-export const areDegrees = (latitude: number, longitude: number): boolean =>
-	!(Math.abs(latitude) > 90 || Math.abs(longitude) > 360);
+/** The largest magnitude of each coordinate in degrees. Some devices count longitudes from 0 to 360. */
+export const MAX_DEGREES = { latitude: 90, longitude: 360 } as const;
 
 /** Returns whether the coordinates of a position are out of range, as they are in units of 10⁻⁷ degrees. */
 export function isOffGlobe(position: object): boolean {
-	const coordinate = (role: string): number =>
-		numberIn(Object.entries(position).find(([key]) => roleOf(key, 0) === role)?.[1]) ?? 0;
-	return !areDegrees(coordinate("latitude"), coordinate("longitude"));
+	return Object.entries(position).some(([key, value]) => {
+		const role = roleOf(key, 0);
+		return (
+			(role === "latitude" || role === "longitude") && Math.abs(numberIn(value) ?? 0) > MAX_DEGREES[role]
+		);
+	});
 }
 
 /** Appends the units that neighbours state to the members of a position, so that the channel converts them. */

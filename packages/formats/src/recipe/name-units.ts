@@ -116,6 +116,12 @@ export function readNumberCell(cell: string): NumberText {
 	return readNumberText(cell, (text) => isKnown(text) || text.split("/").every(isKnown));
 }
 
+/** Returns the unit that follows the number in a cell. */
+export function unitInCell(cell: string): string | undefined {
+	const read = readNumberCell(cell);
+	return typeof read === "object" ? read.unit : undefined;
+}
+
 /** A unit that ends a name, as in `voltage_mV`. Units that are also words or axes, such as `g` and `C`, need a context. */
 const UNIT_SUFFIX =
 	/(?<=.)[-_ /]([muµ]v|(?<=(?:volt|val|sig|out|bat|e[cm]g)[a-z]*_|voltage.)v|(?<=(?:eda|gsr|conduct).*)[uµ]s|bpm|mmHg|[hk]Pa|ppm|pct|percent|dps|(?<=(?:acc.*|^a.?[xyz]).)g)$|(?<=temp(?:eratur[ea]?)?|temp.*[-_ ])((?:deg)?[cf]|celsius|fahrenheit)$/i;

@@ -47,5 +47,9 @@ export function isDefiniteUnit(text: string): boolean {
 export const contradictsDefault = (stated: string, typeUnit: string): boolean =>
 	areIncompatible(stated, typeUnit) && isDefiniteUnit(stated);
 
+/** Converts a number from the unit that its row or cell states to its signal's, if both are known. */
+export const inUnit = (value: number, stated: string | null | undefined, stored: string | null): number =>
+	!stated || !stored || stated === stored ? value : (convertUnit(value, stated, stored) ?? value);
+
 /** Returns the name of the signal that holds a field's values in another unit. */
 export const nameWithUnit = (name: string, unit: string): string => `${name} in ${unit}`;

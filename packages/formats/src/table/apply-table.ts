@@ -4,6 +4,7 @@ import { BlockBuilder, lastBlocks } from "../block-builder.ts";
 import { LocalClock } from "../local-clock.ts";
 import { hasTextCodes } from "../recipe/apply-column.ts";
 import { PERSONAL_LABEL } from "../recipe/names.ts";
+import { areIncompatible, inUnit, nameWithUnit } from "../recipe/other-units.ts";
 import { passes } from "../recipe/row-fields.ts";
 import type { Device, Reading, SampleBlock } from "../recording.ts";
 import { SkippedValues } from "../skipped-values.ts";
@@ -22,6 +23,7 @@ import {
 	tidy,
 } from "./cells.ts";
 import { splitTitle } from "./column-titles.ts";
+import { CrowdedTimes } from "./crowded-times.ts";
 import { numberReader, type ReadNumber } from "./number-cells.ts";
 import { hasOtherTitles, repeatedBy, trimmed } from "./repeated-header.ts";
 import { tagChecker } from "./series-tags.ts";
@@ -60,6 +62,8 @@ export class TableRun {
 	/** Signals of a table with several participants, by participant ID. */
 	readonly #people = new Map<string, Participant>();
 	readonly #full: SampleBlock[] = [];
+	/** Set if the table's times are a guess. */
+	readonly #crowding: CrowdedTimes | undefined;
 	#line = 0;
 	#open: string[] = [];
 	#hasExtraCells = false;
@@ -72,6 +76,9 @@ export class TableRun {
 		this.#skipped = new SkippedValues(file, reading);
 		this.#number = numberReader(layout.decimal, file, reading);
 		this.#clocks = clockFactory(layout.timing, this.#number, file, reading);
+		const isGuessed = reading.recipe.time?.fields === undefined && layout.origins.length === 0;
+		const isStamped = layout.timing.kind === "stamps" && layout.timing.grid === undefined;
+		this.#crowding = isGuessed && isStamped ? new CrowdedTimes(file) : undefined;
 		this.#only = this.#newParticipant(layout.device);
 		if (layout.long === null && this.#only.takers.length === 0)
 			throw unreadable(
@@ -121,6 +128,7 @@ export class TableRun {
 
 	*end(): Generator<SampleBlock> {
 		if (this.#open.length > 0) throw this.#unclosed();
+		this.#crowding?.check(this.#seriesCount);
 		yield* this.flush();
 		this.#skipped.end();
 	}
@@ -153,8 +161,16 @@ export class TableRun {
 		if (Number.isNaN(time)) {
 			if (mayBeText) this.#checkOtherHeader(cells);
 			if (cells.some((cell) => cell.trim() !== "")) this.#skip(cells.join(separator));
-		} else if (long !== null) this.#takeLong(time, cells);
+			return;
+		}
+		if (long !== null) this.#takeLong(time, cells);
 		else this.#takeWide(time, cells, takers);
+		if (this.#crowding?.add(time)) this.#crowding.check(this.#seriesCount);
+	}
+
+	/** Number of participants or signals that may each have a row at one time. */
+	get #seriesCount(): number {
+		return Math.max(1, this.#people.size, this.#long.size);
 	}
 
 	/** Adds a row with one column per signal. The last interval of a list ends at the row's time. */
@@ -291,12 +307,13 @@ export class TableRun {
 		const { sensor, signal, unit, value } = long!;
 		const text = cells[value] ?? "";
 		if (text === "") return;
-		const name = textOfCell(cells[signal] ?? "");
+		const stated = unit === null ? null : cells[unit]?.trim() || null;
 		// Apple's description of a device contains a memory address that differs in each row.
 		const from =
 			sensor === null
 				? ""
 				: textOfCell(cells[sensor] ?? "").replace(/^<<\w+: 0x\w+>, (?:name:)?(.*)>$/, "$1");
+		const name = this.#signalName(from, textOfCell(cells[signal] ?? ""), stated);
 		const key = `${from}\0${name}`;
 		let series = this.#long.get(key);
 		const hasStates = series?.builder.isJson !== false && hasTextCodes(this.#reading.columnOf(name));
@@ -313,7 +330,7 @@ export class TableRun {
 				origin === undefined
 					? {
 							name,
-							unit: unit === null ? null : cells[unit]?.trim() || null,
+							unit: stated,
 							rateHz: null,
 							...(owner !== null && { device: owner }),
 						}
@@ -329,9 +346,23 @@ export class TableRun {
 		else {
 			const read = number(text);
 			if (read === undefined) this.#skip(text, name);
-			else if (!Number.isNaN(read) || text === "NaN") builder.pushNumber(time, read);
+			else if (!Number.isNaN(read) || text === "NaN")
+				builder.pushNumber(time, inUnit(read, stated, builder.signal.unit));
 		}
 		this.#collect(builder);
+	}
+
+	/** Returns the name of a row's signal. A unit that cannot be converted to the first one gets a signal of its own. */
+	#signalName(sensor: string, name: string, unit: string | null): string {
+		const first = unit && this.#long.get(`${sensor}\0${name}`)?.builder.signal.unit;
+		if (!first || !areIncompatible(unit, first)) return name;
+		const apart = nameWithUnit(name, unit);
+		if (!this.#long.has(`${sensor}\0${apart}`))
+			this.#reading.note(
+				"layout_assumed",
+				phrase`${this.#file}: the unit of "${name}" changes. Its values in ${unit} were stored in "${apart}".`,
+			);
+		return apart;
 	}
 
 	#skip(text: string, signal?: string): void {

@@ -3,7 +3,7 @@ import { baseName } from "../base-name.ts";
 import { mayBeVoltage, waveformOfFile } from "../columns/signal-types.ts";
 import { typicalInterval } from "../heart/beat-signals.ts";
 import { isLocal } from "../message/record-time.ts";
-import { isUnitText, readNumberCell, splitName } from "../recipe/name-units.ts";
+import { isUnitText, splitName, unitInCell } from "../recipe/name-units.ts";
 import { PERSONAL_LABEL, TIME_NAME } from "../recipe/names.ts";
 import { passes } from "../recipe/row-fields.ts";
 import { type StatedUnit, unitAmong, unitsIn } from "../recipe/stated-units.ts";
@@ -20,6 +20,7 @@ import { withoutUnit } from "./column-titles.ts";
 import { longOf } from "./long-table.ts";
 import { decimalSign, numberReader } from "./number-cells.ts";
 import { findPersonColumn } from "./person-column.ts";
+import { isOffGlobe } from "./position-columns.ts";
 import { findSeparatingTag, likelyTags } from "./series-tags.ts";
 import { checkSignalColumns } from "./signal-limit.ts";
 import { withSplitColumns } from "./split-columns.ts";
@@ -232,11 +233,15 @@ function hasSameTimes({ rows }: TableSample, index: number, times: Float64Array)
 const isNeighbourUnit = (text: string): boolean =>
 	isUnitText(text) && convertUnit(1, text, "ms") === undefined;
 
-/** Returns the first row as a record, without the texts that change in later rows. */
+/** Returns whether all texts equal the first, or are units that can be converted to it. */
+const areConvertible = ([first, ...others]: readonly (string | undefined)[]): boolean =>
+	others.every((each) => each === first || (each && first && convertUnit(1, each, first) !== undefined));
+
+/** Returns the first row as a record, without the texts that change in later rows, unless they are units of one quantity. */
 function firstRecord({ column, names, number }: TableSample): JsonRecord {
 	const entries = names.flatMap((name, index) => {
 		const [first = "", ...others] = column(index);
-		const value = number(first) ?? (others.every((cell) => cell === first) ? first.trim() : undefined);
+		const value = number(first) ?? (areConvertible([first, ...others]) ? first.trim() : undefined);
 		return value === undefined ? [] : [[name, value]];
 	});
 	return Object.fromEntries(entries);
@@ -255,25 +260,28 @@ function valueColumn(
 	const label = other === undefined && findAttributeType(word.trim()) && word.trim();
 	const origin = head.origins.find((each) => withoutUnit(each.column) === title);
 	const numbers = filterIfMajority(cells, (cell) => number(cell) !== undefined);
-	const inCells = new Set(numbers?.map(unitIn));
+	const inCells = new Set(numbers?.filter((cell) => !Number.isNaN(number(cell))).map(unitInCell));
 	const stated = head.unit === "counts" || mayBeVoltage(title) ? head.unit : null;
-	const shared = inCells.size === 1 ? [...inCells][0] : undefined;
+	// Cells in other units are converted to the first one.
+	const shared = areConvertible([...inCells]) ? [...inCells][0] : undefined;
 	const mayUseNeighbour = numbers && title !== "" && neighbours.length > 0 && !splitName(title).unit;
 	const beside = mayUseNeighbour ? unitAmong(neighbours, title, title) : undefined;
+	const unit = origin === undefined ? (units[index] ?? shared ?? stated ?? beside ?? null) : origin.unit;
+	const statesUnit = (name: string, at: number): boolean =>
+		column(at)[0]?.trim() === beside &&
+		unitAmong(unitsIn({ [title]: 0, [name]: beside }), title, title) === beside;
+	const unitIndex = beside !== undefined && unit === beside ? names.findIndex(statesUnit) : -1;
 	return [
 		{
 			index,
 			name: title || label || stem(file, index, names.filter(Boolean).length + 1),
-			unit: origin === undefined ? (units[index] ?? shared ?? stated ?? beside ?? null) : origin.unit,
+			unit,
+			...(unitIndex !== -1 && { unitIndex }),
 			kind: origin?.kind ?? (cells.length === 0 ? "unknown" : numbers ? "number" : "text"),
 			...(origin !== undefined && { origin }),
+			...(isOffGlobe(title, numbers ?? [], number) && { isOffGlobe: true }),
 		},
 	];
-}
-
-function unitIn(cell: string): string | undefined {
-	const read = readNumberCell(cell);
-	return typeof read === "object" ? read.unit : undefined;
 }
 
 function stem(file: string, index: number, columns: number): string {

@@ -11,6 +11,10 @@ export interface ValueColumn {
 	readonly unit: string | null;
 	/** Unknown while the column is empty. */
 	readonly kind: "number" | "text" | "json" | "unknown";
+	/** Index of the column that states each row's unit. */
+	readonly unitIndex?: number;
+	/** Set if most of the first numbers are too large for the latitude or longitude that the header names. */
+	readonly isOffGlobe?: true;
 	/** The column's metadata, in files written by Sensocto. */
 	readonly origin?: ColumnOrigin;
 }

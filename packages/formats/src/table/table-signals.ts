@@ -2,10 +2,12 @@ import type { JsonValue } from "@sensocto/protocol";
 import { BlockBuilder } from "../block-builder.ts";
 import { intervalWriter, RR } from "../heart/beat-signals.ts";
 import { hasTextCodes } from "../recipe/apply-column.ts";
-import { POSITION_COLUMNS } from "../recipe/names.ts";
+import { unitInCell } from "../recipe/name-units.ts";
+import { areIncompatible, inUnit, isDefiniteUnit } from "../recipe/other-units.ts";
 import type { Device, Reading, Signal } from "../recording.ts";
 import { textOfCell } from "./cells.ts";
 import type { ReadNumber } from "./number-cells.ts";
+import { positionColumns } from "./position-columns.ts";
 import type { ColumnOrigin, TableLayout, ValueColumn } from "./table-layout.ts";
 
 /** Extracts one signal's cells from each row. */
@@ -21,17 +23,18 @@ export function signalsOf(
 	number: ReadNumber,
 	reading: Reading,
 ): RowConsumer[] {
-	const groups = new Map<string, { column: ValueColumn; field: string }[]>();
+	const groups = new Map<string, { column: ValueColumn; field: string; read: ReadNumber }[]>();
 	const single: ValueColumn[] = [];
-	const position = positionColumns(columns);
+	const position = positionColumns(columns, number, reading);
 	const packed = new Set(packet);
 	for (const column of columns.filter(({ index }) => !packed.has(index))) {
 		const { origin } = column;
-		const field = origin === undefined ? position.get(column) : origin.field;
+		const { field, read = number } =
+			origin === undefined ? (position.get(column) ?? {}) : { field: origin.field };
 		if (field === undefined) single.push(column);
 		else {
 			const key = origin === undefined ? "position" : `${origin.sensor_id} ${origin.attribute_id}`;
-			groups.set(key, [...(groups.get(key) ?? []), { column, field }]);
+			groups.set(key, [...(groups.get(key) ?? []), { column, field, read }]);
 		}
 	}
 	return [
@@ -49,26 +52,9 @@ export function signalsOf(
 				origin === undefined
 					? { name: "position", unit: null, rateHz, type: "geolocation", fields, ...(device && { device }) }
 					: { ...originalSignal(origin), fields };
-			return fieldsTaker(
-				parts.map(({ column }) => column.index),
-				signal,
-				number,
-			);
+			return fieldsTaker(parts, signal);
 		}),
 	];
-}
-
-/** Returns the position columns. A position requires both latitude and longitude. */
-function positionColumns(columns: readonly ValueColumn[]): Map<ValueColumn, string> {
-	const found = new Map<ValueColumn, string>();
-	for (const [field, title] of POSITION_COLUMNS) {
-		const column = columns.find(
-			({ kind, name }) => (kind === "number" || kind === "unknown") && title.test(name),
-		);
-		if (column !== undefined) found.set(column, field);
-	}
-	const fields = [...found.values()];
-	return fields.includes("latitude") && fields.includes("longitude") ? found : new Map();
 }
 
 function signalOf({ name, origin, unit }: ValueColumn, device: Device | null, rateHz: number | null): Signal {
@@ -159,7 +145,7 @@ function stateTaker({ index }: ValueColumn, signal: Signal, number: ReadNumber):
 }
 
 function singleTaker(column: ValueColumn, signal: Signal, number: ReadNumber): RowConsumer {
-	const { index, kind } = column;
+	const { index, kind, unitIndex } = column;
 	if (kind === "unknown") return lateTaker(column, signal, number);
 	const builder = new BlockBuilder(signal, kind === "number" ? "numbers" : "json");
 	if (kind !== "number")
@@ -179,24 +165,36 @@ function singleTaker(column: ValueColumn, signal: Signal, number: ReadNumber): R
 			if (cell === undefined || cell === "") return undefined;
 			const value = number(cell);
 			if (value === undefined) return cell;
+			const beside = unitIndex === undefined ? undefined : cells[unitIndex]?.trim();
+			const stated = signal.unit !== null && mayHaveUnit(cell) ? unitInCell(cell) : beside || undefined;
+			if (stated !== undefined && areIncompatible(stated, signal.unit!) && isDefiniteUnit(signal.unit!))
+				return cell;
 			// "NaN" is a stored gap and is preserved. Other missing-value markers produce no sample.
-			if (!Number.isNaN(value) || cell === "NaN") builder.pushNumber(time, value);
+			if (!Number.isNaN(value) || cell === "NaN")
+				builder.pushNumber(time, inUnit(value, stated, signal.unit));
 			return undefined;
 		},
 	};
 }
 
-function fieldsTaker(indexes: readonly number[], signal: Signal, number: ReadNumber): RowConsumer {
+/** Nearly all cells end with a digit, and need no search for a unit. */
+const mayHaveUnit = (cell: string): boolean => cell.charCodeAt(cell.length - 1) > 57 || cell.endsWith("%");
+
+function fieldsTaker(
+	parts: readonly { column: ValueColumn; read: ReadNumber }[],
+	signal: Signal,
+): RowConsumer {
 	const builder = new BlockBuilder(signal);
-	const sample = new Float64Array(indexes.length);
+	const sample = new Float64Array(parts.length);
 	return {
 		builder,
 		take: (time, cells) => {
 			let isEmpty = true;
 			let wrong: string | undefined;
-			for (let at = 0; at < indexes.length; at++) {
-				const cell = cells[indexes[at]!] ?? "";
-				const value = cell === "" ? Number.NaN : number(cell);
+			for (let at = 0; at < parts.length; at++) {
+				const { column, read } = parts[at]!;
+				const cell = cells[column.index] ?? "";
+				const value = cell === "" ? Number.NaN : read(cell);
 				if (cell !== "") isEmpty = false;
 				if (value === undefined) wrong = cell;
 				sample[at] = value ?? Number.NaN;

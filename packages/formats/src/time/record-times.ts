@@ -56,7 +56,7 @@ function timeColumnIn(names: string[], rows: string[][], reading: Reading): Time
 		reading,
 		file: "",
 		chosen: {},
-		head: readPreamble([]),
+		head: { ...readPreamble([]), isMessage: true },
 		units: names.map(() => null),
 		column: (index) => rows.map((row) => row[index]!).filter(Boolean),
 		number: (cell) => (cell === "" || Number.isNaN(Number(cell)) ? undefined : Number(cell)),

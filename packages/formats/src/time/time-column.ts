@@ -20,6 +20,9 @@ const RANKS = { exact: 0, local: 4, relative: 8 } as const;
 /** Headers of the time at which a record was saved or ended. They rank last among times of their kind. */
 const SECONDARY_TIME = /creat|modif|updat|upload|^end/i;
 
+/** Fewer rows may well have been measured at one time. */
+const MIN_CONSTANT_ROWS = 3;
+
 /** The timestamps of a table. */
 export interface TimeColumn {
 	/** Indices of the columns that provide the time. */
@@ -53,11 +56,10 @@ interface Candidate extends TimeSource {
 export function findTimeColumn(sample: TableSample): TimeColumn | null {
 	const all =
 		sample.chosen.time === undefined
-			? suggestedCandidates(sample)
+			? withoutConstants(suggestedCandidates(sample), sample)
 			: chosenCandidates(sample, sample.chosen.time);
 	const [best, next] = all;
 	if (best === undefined) return null;
-	const varies = ({ texts }: Candidate): boolean => texts.some((text) => text !== texts[0]);
 	const ascends = ({ texts }: Candidate): boolean =>
 		!texts.some((text, index) => index > 0 && sample.number(text)! < sample.number(texts[index - 1]!)!);
 	const hasClock = ({ cells, texts }: Candidate): boolean =>
@@ -111,11 +113,26 @@ export function findTimeColumn(sample: TableSample): TimeColumn | null {
 		: all.find((each) => varies(each) && each.cells.kind === "relative" && ascends(each));
 	if (finer === undefined || best.cells.kind === "relative")
 		return timeOf({ kind: "field", field: best.field }, best);
-	if (hasClock(best)) return timeOf(aligned(finer, best), best, finer);
-	if (best.cells.kind === "exact") return timeOf({ kind: "field", field: best.field }, best);
+	const isExact = best.cells.kind === "exact";
+	if (hasClock(best) || (isExact && !sample.head.isMessage)) return timeOf(aligned(finer, best), best, finer);
+	if (isExact) return timeOf({ kind: "field", field: best.field }, best);
 	// A column with a constant date gives the day of a time-of-day or elapsed-time column.
 	const firstDayMs = CLOCK.test(finer.texts[0]!.trim()) ? null : firstOf(best);
 	return timeOf({ kind: "sum", date: best.field, time: finer.field, firstDayMs }, best, finer);
+}
+
+const varies = ({ texts }: Candidate): boolean => texts.some((text) => text !== texts[0]);
+
+/** Removes the constant columns if another one varies, except for a date in the past that can date elapsed times. */
+function withoutConstants(all: Candidate[], { head, number, reading }: TableSample): Candidate[] {
+	const varying = all.find(varies);
+	if (head.isMessage || varying === undefined || varying.texts.length < MIN_CONSTANT_ROWS) return all;
+	const isStart = ({ cells, field, texts }: Candidate): boolean =>
+		varying.cells.kind === "relative" &&
+		cells.kind !== "relative" &&
+		(cells.kind === "local" || timeReader(cells, field.zone, number)(texts[0]!) < reading.nowMs + DAY_MS);
+	const first = all.indexOf(varying);
+	return all.filter((each, at) => at >= first || isStart(each));
 }
 
 /** Reads an ascending first column as elapsed times if it has no header, a time unit, or even fractional steps. */

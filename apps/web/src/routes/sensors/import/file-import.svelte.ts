@@ -109,6 +109,11 @@ export class FileImport {
 		}
 	}
 
+	/** Confirms the suggested time fields of a table whose rows share a few times. */
+	confirmTimes(survey: Survey): Promise<void> {
+		return this.change(withPart(this.#recipe, "time", { fields: survey.table.recipe?.time?.fields }));
+	}
+
 	/** Returns from a finished import to the editor. The next import replaces it. */
 	readAgain(result: Import): Promise<void> {
 		this.#replaced = { ...result, recipe: this.#recipe };

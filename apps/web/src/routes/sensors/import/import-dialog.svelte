@@ -118,6 +118,9 @@ function chosen({ currentTarget }: Event): void {
 				>
 					{run.replaced ? "Replace" : "Import"}
 				</button>
+				{#if survey.error?.details?.needs === "recipe" && survey.table.recipe?.time?.fields}
+					<button type="button" class="btn" onclick={() => run.confirmTimes(survey)}>Use these times</button>
+				{/if}
 				<button type="button" class="btn" onclick={close}>Cancel</button>
 			</div>
 		{/snippet}

@@ -1,0 +1,122 @@
+import { describe, expect, it } from "vitest";
+import type { ReadOptions } from "../recording.ts";
+import { surveyFiles } from "../survey.ts";
+import { fileOf, NOW, readAll } from "../testing/read-all.ts";
+
+const START_S = 1_750_000_000;
+
+const range = <T>(count: number, item: (index: number) => T): T[] =>
+	Array.from({ length: count }, (_, index) => item(index));
+
+/** Returns the unit and the values of each signal, the times of the first, and the notes. */
+async function read(lines: readonly string[], options: ReadOptions = {}) {
+	const { messages, signals } = await readAll([fileOf("log.csv", lines.join("\n"))], options);
+	const named = signals.map(({ signal, values }) => [signal.name, [signal.unit, ...values]]);
+	return { messages, signals: Object.fromEntries(named), times: signals[0].times };
+}
+
+const dated = (header: string, ...rows: string[]): string[] => [
+	`timestamp,${header}`,
+	...rows.map((row, at) => `${START_S + at},${row}`),
+];
+
+describe("a unit", () => {
+	it("is never an index in brackets", async () => {
+		const { signals } = await read(dated("q[0],q[1],v[x],d [mm]", "5,6,7,8"));
+		expect(signals).toEqual({ q: [null, 5], "q 2": [null, 6], v: [null, 7], d: ["mm", 8] });
+	});
+
+	it.each([
+		[['"TS","RN","",""', '"","","Smp","Min"'], null],
+		[['"TS","","",""', '"","","Avg","Max"'], null],
+		[['"","","Smp","Smp"'], null],
+		[['"TS","RN","cm","cm"', '"","","Smp","Min"'], "cm"],
+	])("is never a logger's word, as in %j", async (rows, unit) => {
+		const { signals } = await read(['"TIMESTAMP","RECORD","a","b"', ...rows, '"2025-06-01 10:00:00",1,2,3']);
+		expect(signals).toEqual({ RECORD: [null, 1], a: [unit, 2], b: [unit, 3] });
+	});
+
+	it.each([
+		["gap", "2 cm", "5 mm"],
+		["gap [cm]", "2", "5 mm"],
+		["gap,gap_unit", "2,cm", "5,mm"],
+		["name,value,unit", "gap,2,cm", "gap,5,mm"],
+	])("that changes below %s is converted", async (header, ...rows) => {
+		expect((await read(dated(header, ...rows))).signals.gap).toEqual(["cm", 2, 0.5]);
+	});
+
+	it("that cannot be converted gets a signal of its own in a long table", async () => {
+		const { messages, signals } = await read(dated("name,value,unit", "fuel,2,L", "fuel,3,gal", "fuel,4,l"));
+		expect(signals).toEqual({ fuel: ["L", 2, 4], "fuel in gal": ["gal", 3] });
+		expect(messages).toContain('were stored in "fuel in gal"');
+	});
+});
+
+describe("a position", () => {
+	it.each([
+		["lat,lon,altitude(feet)", "10,20,1000"],
+		["lat [°N],lon [°E],alt [ft MSL]", "10,20,1000"],
+		["lat,lon,alt", "10,20,1000 ft"],
+		["lat [rad],lon [rad],alt [km]", `${Math.PI / 18},${Math.PI / 9},0.3048`],
+	])("is converted from %s", async (header, row) => {
+		expect((await read(dated(header, row))).signals).toEqual({ position: [null, 10, 20, 304.8] });
+	});
+
+	it("leaves out an altitude that cannot be converted", async () => {
+		const { signals } = await read(dated("lat,lon,alt [yd]", "10,20,30"));
+		expect(signals).toEqual({ position: [null, 10, 20], alt: ["yd", 30] });
+	});
+
+	it("is stored as numbers if it is out of range, until the recipe has factors", async () => {
+		const lines = dated("lat,lon", "0,0", "105000000,205000000");
+		const { messages, signals } = await read(lines);
+		expect(signals).toEqual({ lat: [null, 0, 105e6], lon: [null, 0, 205e6] });
+		expect(messages).toContain("are not in degrees");
+		const columns = { lat: { factor: 1e-7 }, lon: { factor: 1e-7 } };
+		const scaled = await read(lines, { recipe: { version: 1, columns } });
+		expect(scaled.signals).toEqual({ position: [null, 0, 0, 10.5, 20.5] });
+	});
+
+	it("reports a single latitude that is out of range", async () => {
+		const { messages, signals } = await read(dated("lat,lon", ...range(9, () => "10,20"), "91,20"));
+		expect(signals.position).not.toContain(91);
+		expect(messages).toContain('"91"');
+	});
+});
+
+describe("the time of a table", () => {
+	it.each([2_147_483_647, START_S, 0])("is not a column that is always %d", async (constant) => {
+		const rows = range(50, (at) => `${at * 4},${at},${constant}`);
+		const { times } = await read(["time_ms,roll,baro_timestamp", ...rows]);
+		expect(times.at(-1) - times[0]).toBe(196);
+		expect(times[0]).toBeLessThan(NOW);
+	});
+
+	it("is the varying one of two dates", async () => {
+		const rows = range(5, (at) => `${START_S},2025-07-01 10:0${at}:00,${at}`);
+		expect((await read(["timestamp,measured,v", ...rows])).times[4]).toBe(Date.UTC(2025, 6, 1, 10, 4));
+	});
+
+	it.each([
+		["one time", 40, () => START_S],
+		["three days", 12_000, (at) => START_S + (at % 3) * 86_400],
+		["a placeholder in most rows", 100, (at) => (at < 70 ? START_S : START_S + 3_600 + at)],
+	])("must be confirmed if it has %s", async (_, count, timeOf) => {
+		const lines = ["timestamp,v", ...range(count, (at) => `${timeOf(at)},${at}`)];
+		const { error, table } = await surveyFiles([fileOf("log.csv", lines.join("\n"))], {}, NOW);
+		expect(error.details.needs).toBe("recipe");
+		const recipe = { version: 1, time: { fields: table.recipe.time.fields } } as const;
+		expect((await read(lines, { recipe })).times).toHaveLength(count);
+		expect((await read(lines, { rateHz: 10 })).times).toHaveLength(count);
+	});
+
+	it.each([1, 60])("may come from a clock that ticks every %d s", async (tick) => {
+		const rows = range(300, (at) => `${START_S + Math.floor(at / 100) * tick},${at}`);
+		expect(new Set((await read(["timestamp,v", ...rows])).times).size).toBe(300);
+	});
+
+	it("may be shared by the signals of a long table", async () => {
+		const rows = range(40, (at) => `${START_S},s${at},1`);
+		expect(Object.keys((await read(["timestamp,name,value", ...rows])).signals)).toHaveLength(40);
+	});
+});
