@@ -91,14 +91,15 @@ export class EntityLines {
 		const isAssumed = known?.unit === typeNamed(name)?.unit && !columnOf(sensor.recipe, name)?.type;
 		const own = sensor.ownUnit(name);
 		// The channel may take a small number without a unit for a fraction.
-		const signal = known?.unit === "%" && (own ?? "%") === "%" ? { name, unit: "%" } : { name };
+		const isPercent = known?.unit === "%" && (own ?? "%") === "%";
+		const signal = { name, hasStatedUnit: true, ...(isPercent && { unit: "%" }) };
 		if (sensor.hasOwnUnit(name)) {
 			// The owner's unit corrects the one that the entity stated first, but not a later one.
 			const isLater = Boolean(known?.unit) && known?.unit !== own && (isAssumed || known?.unit !== unit);
 			return isLater && convertUnit(1, unit, own ?? "") !== undefined ? { name, unit } : signal;
 		}
 		if (known === undefined) {
-			const described = { name, unit, keepsUnit: true, ...kindOf(name, unit, point) };
+			const described = { name, unit, hasStatedUnit: true, keepsUnit: true, ...kindOf(name, unit, point) };
 			this.#units.set(described, unit);
 			return described;
 		}

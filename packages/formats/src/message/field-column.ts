@@ -1,4 +1,4 @@
-import { convertUnit, isRecord, unitByValue, unitSymbol } from "@sensocto/protocol";
+import { convertUnit, isRecord, unitByValue } from "@sensocto/protocol";
 import { applyColumn, type ColumnReader } from "../recipe/apply-column.ts";
 import type { RecipeColumn } from "../recipe/recipe.ts";
 import { isNumeric, numberIn } from "./field-values.ts";
@@ -46,8 +46,9 @@ export class FieldColumn {
 	/** Returns the unit that the message states for a number, unless the column replaces it. */
 	statedUnit({ isSuggested, unit }: Signal, raw: unknown): string | undefined {
 		if (this.#replacesUnit) return undefined;
-		const stated = unitByValue(raw) ?? (isSuggested ? undefined : unit);
-		return stated && Number.isFinite(numberIn(raw)) ? unitSymbol(stated) : undefined;
+		const inValue = isRecord(raw) && typeof raw.unit === "string" ? raw.unit : unitByValue(raw);
+		const stated = inValue || (isSuggested ? undefined : unit);
+		return stated && Number.isFinite(numberIn(raw)) ? stated : undefined;
 	}
 
 	/** Returns a value in the form that the sensor's channel reads. */

@@ -17,15 +17,16 @@ import type { Vendor } from "../recipe/apply-vendor.ts";
 import { isSkipped, isUnlisted } from "../recipe/apply-vendor.ts";
 import { isUnitText } from "../recipe/name-units.ts";
 import { isSecret, type Role, roleOf, typeNamed } from "../recipe/names.ts";
+import { inUnit } from "../recipe/other-units.ts";
 import type { Rules } from "../recipe/rules.ts";
-import { isMeasuredIn, type StatedUnit, unitsIn } from "../recipe/stated-units.ts";
+import { isMeasuredIn, type StatedUnit, unitAmong, unitsIn } from "../recipe/stated-units.ts";
 import { describeSignal, impliedUnit, isDigits, namesIntervals } from "./describe-signal.ts";
 import { reportDropped, reportOtherTimes } from "./dropped-fields.ts";
 import { hasField, isNumeric } from "./field-values.ts";
 import { isOffGlobe, withStatedUnits } from "./position-values.ts";
 import { type NamedQuantity, namedQuantity, withPlainValue } from "./quantity-names.ts";
 import type { Readings, SensorReadings, Signal } from "./readings.ts";
-import { labelKeys, labelsOf, senderKeys } from "./record-labels.ts";
+import { labelChecker, labelKeys, labelsOf, senderKeys } from "./record-labels.ts";
 import { findTime, findTimeAxis, isFeature, readDate, readDateOrLocal } from "./record-time.ts";
 import { Position } from "./signal-names.ts";
 
@@ -239,6 +240,7 @@ export class Flattener {
 		const { arrived } = this.#message;
 		const { rules } = scope.sensor;
 		const labelsFor = labelKeys(items, arrived, false, rules);
+		const isLabelled = labelChecker(items, labelsFor);
 		const isSeries = !isRow && (items.length > MAX_CHANNELS || hasOwnTimes(items, arrived, rules));
 		if (!items.some(isObject) && items.some(isNumber) && scope.vendor === undefined)
 			this.#message.note(
@@ -251,8 +253,7 @@ export class Flattener {
 			if (rules.namedRecords && isRecord(item)) {
 				const inner = { ...scope, path: { parent: scope.path, key: index } };
 				const quantity = namedQuantity(item, !isSeries && labels.length === 0);
-				const isLabelled = labels.length > 0 && outer === undefined && roleOf(quantity?.valueKey ?? "", 0);
-				if (quantity !== undefined && !isLabelled) {
+				if (quantity !== undefined && (outer !== undefined || !isLabelled(item, labels))) {
 					this.#quantity(item, quantity, labels, inner, list);
 					continue;
 				}
@@ -282,7 +283,7 @@ export class Flattener {
 		scope: Scope,
 		{ counts, position: outer }: OuterList,
 	): void {
-		const used = [...new Set([...others, quantity.nameKey])];
+		const used = [...new Set([...others, ...quantity.nameKeys])];
 		const named = labelsOf(record, used).reduce((at, label) => at.child(label), outer);
 		const { time } = findTime(record, this.#message.arrived, "row", scope.sensor.rules);
 		const key = `${time} ${named.name}`;
@@ -340,7 +341,9 @@ export class Flattener {
 			return isNumeric(value) ? Number(String(value).replace(",", ".")) / divisor : undefined;
 		});
 		if (!(Math.abs(latitude!) <= 90 && Math.abs(longitude!) <= 180) || scope.vendor?.only) return;
-		this.#store(positionIn(scope), { latitude, longitude, ...(accuracy !== undefined && { accuracy }) });
+		const unit = accuracy === undefined ? undefined : unitAmong(scope.units ?? [], keys[2]!, "accuracy");
+		const metres = accuracy !== undefined && { accuracy: inUnit(accuracy, unit, "m") };
+		this.#store(positionIn(scope), { latitude, longitude, ...metres });
 		for (const key of accuracy === undefined ? keys.slice(0, 2) : keys)
 			if (!this.#known(scope, scope.position.child(key!))) rest.delete(key!);
 	}

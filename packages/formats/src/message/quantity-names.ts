@@ -13,34 +13,48 @@ const QUANTITY_NAMES: readonly RegExp[] = [
 	/^(?:quantity|measure(?:ment|and)?|metric|param(?:eter)?|variable|property|phenomenon|observation)(?:name|type)?$/,
 	/^(?:sensor|reading|value|signal|channel)?(?:name|label)$/,
 	/^(?:sensor|reading|value|signal|channel|data)?(?:type|kind)$|^typ$/,
-	/^(?:description|desc|code)$/,
 ];
+
+/** A name or a label often belongs to a device, as in `Wind turbine`. */
+const DEVICE_LABEL = /name$|label$/;
 
 /** The fields of a record that names its quantity. */
 export interface NamedQuantity {
-	readonly nameKey: string;
-	readonly valueKey: string;
+	readonly nameKeys: readonly string[];
+	/** Undefined if the record has several values. */
+	readonly valueKey: string | undefined;
 }
 
 /**
  * Finds the fields of a record such as `{"type": "Air Temperature", "measurementValue": 17.5}`.
  *
- * @param acceptsAnyNumber Whether the record's only number is its value under any key that names no quantity.
+ * @param isNumbered Whether only its position would identify the record otherwise. Weaker evidence then suffices.
  */
-export function namedQuantity(record: JsonRecord, acceptsAnyNumber: boolean): NamedQuantity | undefined {
+export function namedQuantity(record: JsonRecord, isNumbered: boolean): NamedQuantity | undefined {
 	const keys = Object.keys(record);
-	const isValue = (key: string): boolean => roleOf(key, 0) === "value" || VALUE_NAME.test(plainName(key));
-	const valueKey = keys.find(isValue) ?? (acceptsAnyNumber ? onlyNumber(record) : undefined);
-	if (valueKey === undefined) return undefined;
 	const texts = keys.filter(
-		(key) => key !== valueKey && isName(record[key]) && roleOf(key, "") === undefined,
+		(key) => isName(record[key]) && roleOf(key, "") === undefined && !isValueKey(key),
 	);
+	if (texts.length === 0 && !isNumbered) return undefined;
 	const titled = QUANTITY_NAMES.flatMap((names) => texts.filter((key) => names.test(plainName(key))));
-	const listed = texts.filter((key) => SIGNAL_NAMES.includes(plainName(key)));
-	const measured = [...titled, ...texts].find((key) => isQuantity(String(record[key])));
-	const nameKey = measured ?? titled[0] ?? listed[0];
-	return nameKey === undefined ? undefined : { nameKey, valueKey };
+	const namesQuantity = (key: string): boolean => isQuantity(String(record[key]));
+	const isTyped = titled.some((key) => namesQuantity(key) && !DEVICE_LABEL.test(plainName(key)));
+	const valueKey = keys.find(isValueKey) ?? (isNumbered || isTyped ? onlyNumber(record) : undefined);
+	if (valueKey === undefined && !(isTyped && (isNumbered || !keys.some(isQuantity)))) return undefined;
+	const measured = (isNumbered ? [...titled, ...texts] : titled).find(namesQuantity);
+	if (measured !== undefined) return { valueKey, nameKeys: [measured] };
+	// In a series, a text such as a description may change while the quantity stays the same.
+	const isCertain = (key: string): boolean =>
+		QUANTITY_NAMES[0]!.test(plainName(key)) || SIGNAL_NAMES.includes(plainName(key));
+	const name = (isNumbered ? titled[0] : undefined) ?? texts.find(isCertain);
+	// A `type` may be the same for all records, whereas `measurementId` then identifies `measurementValue`.
+	const idName = plainName(valueKey ?? "").replace(/(?<=.)value$/, "id");
+	const id = keys.find((key) => isNumbered && key !== valueKey && plainName(key) === idName);
+	const nameKeys = [name, id].filter((key) => key !== undefined);
+	return nameKeys.length === 0 ? undefined : { valueKey, nameKeys };
 }
+
+const isValueKey = (key: string): boolean => roleOf(key, 0) === "value" || VALUE_NAME.test(plainName(key));
 
 function onlyNumber(record: JsonRecord): string | undefined {
 	const numbers = Object.keys(record).filter((key) => {
@@ -52,7 +66,7 @@ function onlyNumber(record: JsonRecord): string | undefined {
 
 /** Returns a record with its value under the key `value`, which adds nothing to the signal's name. */
 export function withPlainValue(record: JsonRecord, { valueKey }: NamedQuantity): JsonRecord {
-	if (roleOf(valueKey, 0) === "value") return record;
+	if (valueKey === undefined || roleOf(valueKey, 0) === "value") return record;
 	const { [valueKey]: value, ...rest } = record;
 	return { ...rest, value };
 }

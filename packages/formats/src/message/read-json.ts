@@ -217,8 +217,12 @@ export class JsonReader {
 			const before = sensor.readings.length;
 			const labels = labelsFor(row);
 			const quantity = place === "row" && rules.namedRecords ? namedQuantity(row, false) : undefined;
-			if (quantity !== undefined && signalKey(row, rules) === undefined && !keys.includes(quantity.nameKey)) {
-				const named = [...new Set([...labels, quantity.nameKey])];
+			if (
+				quantity !== undefined &&
+				signalKey(row, rules) === undefined &&
+				!quantity.nameKeys.some((key) => keys.includes(key))
+			) {
+				const named = [...new Set([...labels, ...quantity.nameKeys])];
 				this.#flattener.record(withPlainValue(row, quantity), scope, { place, labels: named, used: keys });
 				continue;
 			}

@@ -80,6 +80,8 @@ export interface Signal {
 	readonly unit?: string | undefined;
 	/** Whether the unit is only implied by the name or the device's family, so that the recipe's takes precedence. */
 	readonly isSuggested?: boolean | undefined;
+	/** Whether the device has stated the unit in which the signal is stored, so that any other one is a change. */
+	readonly hasStatedUnit?: boolean;
 	/** Whether a new signal gets this unit, and not that of its type. */
 	readonly keepsUnit?: boolean | undefined;
 	readonly displayName?: string | undefined;
@@ -256,7 +258,7 @@ export class SensorReadings {
 		const { name } = signal;
 		const stated = column.statedUnit(signal, value);
 		if (stated === undefined || nameWithUnit(name, stated).length > LIMITS.nameLength) return undefined;
-		if (!this.#labels.has(name)) this.#labels.set(name, this.#labelOf(name, stated, value));
+		if (!this.#labels.has(name)) this.#labels.set(name, this.#labelOf(signal, stated, value));
 		const { isDefault, unit } = this.#labels.get(name)!;
 		if (unit === null || !(isDefault ? contradictsDefault : areIncompatible)(stated, unit)) return undefined;
 		const own = this.ownUnit(name);
@@ -274,7 +276,7 @@ export class SensorReadings {
 	}
 
 	/** @param first The first unit that the message states for the signal. */
-	#labelOf(name: string, first: string, value: unknown): Label {
+	#labelOf({ hasStatedUnit, name }: Signal, first: string, value: unknown): Label {
 		const known = this.#message.known(this.id, name);
 		const type =
 			known?.type ?? typeByValue(typeNamed(this.declaredType(name) ?? name) ?? OTHER_NUMBER, value);
@@ -282,7 +284,7 @@ export class SensorReadings {
 		// The channel gives a new signal without a default the first unit.
 		const unit =
 			known?.unit ?? (type.unit !== null && !contradictsDefault(first, type.unit) ? type.unit : first);
-		return { unit, isDefault: type.unit !== null };
+		return { unit, isDefault: type.unit !== null && !hasStatedUnit };
 	}
 
 	/** Reports a device's word for a fault in a numeric signal. The channel stores it as a gap, without an error. */

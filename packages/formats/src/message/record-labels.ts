@@ -170,6 +170,24 @@ function distinctKey(records: readonly JsonRecord[], rules: Rules): string | und
 	return keys.length === 1 ? keys[0] : undefined;
 }
 
+/** Returns a test of whether a record's labels include a text, and no record of another kind has the same. */
+export function labelChecker(
+	items: readonly unknown[],
+	labelsFor: (record: JsonRecord) => readonly string[],
+): (record: JsonRecord, labels: readonly string[]) => boolean {
+	const nameOf = (record: JsonRecord): string => labelsOf(record, labelsFor(record)).join();
+	const kindOf = (record: JsonRecord): unknown => record.type ?? record.quantity ?? record.kind;
+	let byName: Map<string, JsonRecord[]> | undefined;
+	const isAmbiguous = new Map<string, boolean>();
+	return (record, labels) => {
+		if (!labels.some((key) => isText(record[key]))) return false;
+		byName ??= Map.groupBy(items.filter(isRecord), nameOf);
+		const name = labelsOf(record, labels).join();
+		if (!isAmbiguous.has(name)) isAmbiguous.set(name, new Set(byName.get(name)!.map(kindOf)).size > 1);
+		return !isAmbiguous.get(name);
+	};
+}
+
 /** Returns the words that these fields add to the names of a record's signals. */
 export function labelsOf(record: JsonRecord, keys: readonly string[]): string[] {
 	return keys

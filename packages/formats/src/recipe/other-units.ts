@@ -3,7 +3,7 @@ import { isKnownUnit } from "./name-units.ts";
 
 /** Units of common quantities that are not converted, and that no name ends in. */
 const UNCONVERTED = new Set(
-	"atm cbar mPa MPa cmH2O mmH2O inH2O yd nmi µm Bft fc kJ cal d gal mL g/m³ mg/m³ g/kg mg/L µg/L µmol/L".split(
+	"atm cbar mPa MPa cmH2O mmH2O inH2O yd nmi µm Bft Beaufort fc kJ cal d gal mL g/m³ mg/m³ g/kg mg/L µg/L µmol/L".split(
 		" ",
 	),
 );

@@ -101,7 +101,7 @@ export interface ChosenColumns extends Readonly<Partial<Record<FieldRole, number
 export interface TableSample {
 	readonly file: string;
 	readonly chosen: ChosenColumns;
-	readonly head: TablePreamble;
+	readonly head: TablePreamble & Pick<KnownLayout, "isMessage">;
 	readonly names: readonly string[];
 	readonly units: readonly (string | null)[];
 	readonly rows: readonly (readonly string[])[];

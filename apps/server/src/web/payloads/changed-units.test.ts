@@ -30,6 +30,7 @@ describe("a value in another unit", () => {
 		["MB", "GiB"],
 		["EUR", "USD"],
 		["kWh", "W"],
+		["GB", "MB"],
 	])("is stored apart and reported after %s has become %s", async (first, later) => {
 		const device = new TestDevice();
 		expect(await sent("/write", [entity(1, first), entity(2, later), entity(3, first)], device)).toEqual([
@@ -54,6 +55,11 @@ describe("a value in another unit", () => {
 	it("is stored apart within one message", async () => {
 		const rows = ["ppm", "ppb"].map((unit, at) => ({ time: 1_800_000_000 + at, gas: { value: at, unit } }));
 		expect(await sent("/a", [rows])).toEqual(["gas ppm [0]", "gas_in_ppb ppb [1]"]);
+	});
+
+	it("is stored apart if an entity with a known type changes to any other unit", async () => {
+		const lines = [entity(40, "%", "humidity"), entity(9, "points", "humidity")];
+		expect(await sent("/write", lines)).toEqual(["value % [40]", "value_in_points points [9]"]);
 	});
 
 	const pressure = (value, unit) => ({ pressure: { value, unit } });

@@ -52,6 +52,7 @@ describe("records that name their quantity", () => {
 		(type, value) => ({ type, value }),
 		(type, value) => ({ quantity: type, note: `${type} probe`, value }),
 		(type, value) => ({ sensorType: type, data: value }),
+		(type, value) => ({ type, max: value, count: 0 }),
 	])("keep their signals in any order and any group: %#", async (record) => {
 		const [wind, rain] = [record("wind", 1), record("rain", 2)];
 		const lists = [[wind, rain], [rain, wind], [rain], [[rain], [wind]], [[], [wind, rain]]];
@@ -69,10 +70,29 @@ describe("records that name their quantity", () => {
 		expect(await posted([{ m }])).toEqual(["m_soil 1", "m_soil_2 2"]);
 	});
 
+	it("are told apart by their ids if their type is the same", async () => {
+		const m = [7, 8].map((measurementId) => reading("report", measurementId, { measurementId }));
+		expect(await posted([{ m }, { m: m.slice(1) }])).toEqual(["m_report_7 7", "m_report_8 8,8"]);
+	});
+
+	it("are told apart if they share the name of a room", async () => {
+		const m = ["wind", "rain"].map((type, value) => ({ name: "roof", type, value }));
+		expect(await posted([{ m }])).toEqual(["m_roof_wind 0", "m_roof_rain 1"]);
+	});
+
 	it("are told apart if they have times, also at the top level", async () => {
 		const m = ["wind", "rain", "wind"].map((type, at) => reading(type, at, { time: 1_799_999_000 + at }));
 		expect(await posted([{ m }])).toEqual(["m_wind 0,2", "m_rain 1"]);
 		expect(await posted([m])).toEqual(["wind 0,2", "rain 1"]);
+	});
+
+	it("stay one series if only a remark changes", async () => {
+		const m = ["rain ahead", "calm"].map((description, at) => ({
+			description,
+			time: 1_799_999_000 + at,
+			value: at,
+		}));
+		expect(await posted([{ m }])).toEqual(["m 0,1"]);
 	});
 
 	it("keep their positions in a sensor of an earlier release", async () => {
