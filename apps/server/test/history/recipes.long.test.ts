@@ -113,7 +113,11 @@ it("shows messages and misfits only to the owner, without secrets", async () => 
 	const path = `/api/sensors/${sensor.sensor_id}/recipe`;
 	const { messages, misfits, recipe } = await ann.ok("GET", path);
 	expect(messages[0].text).toBe('{"temp":20,"a":1,"api_key":"…"}');
-	expect(misfits).toMatchObject([{ count: 1, message: expect.stringContaining("warm") }]);
+	expect(misfits).toMatchObject([
+		{ field: "api_key", is_dropped: true },
+		{ count: 1, message: expect.stringContaining("warm") },
+	]);
+	expect(JSON.stringify(misfits)).not.toContain("hunter2");
 	expect(await lastValues("/api/sensors/probe")).toContain("a=2");
 
 	expect((await (await Caller.user(server)).send("GET", path)).status).toBe(403);

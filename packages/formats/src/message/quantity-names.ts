@@ -8,7 +8,7 @@ import { isName } from "./record-labels.ts";
 const VALUE_NAME =
 	/^(?:measure(?:ment|d)?|sensor|current|last|numeric|data|reading|result|metric|param(?:eter)?)(?:value|val|reading)$|^(?:mess)?wert$/;
 
-/** Names of a field that says what a record measures, best first. */
+/** Names of the field that holds the quantity of a record, best first. */
 const QUANTITY_NAMES: readonly RegExp[] = [
 	/^(?:quantity|measure(?:ment|and)?|metric|param(?:eter)?|variable|property|phenomenon|observation)(?:name|type)?$/,
 	/^(?:sensor|reading|value|signal|channel)?(?:name|label)$/,

@@ -16,7 +16,7 @@ const NUMBER = /^-?\d+(\.\d+)?([eE][-+]?\d+)?$/;
 /** Characters that occur in markup, logs and other protocols, but not in column names. */
 const NOT_A_NAME = /[<>{}=|$]|:\s|:\d/;
 
-/** The first line with which a file tells Excel its separator. A spreadsheet may pad it. */
+/** The first line that specifies the separator for Excel. A spreadsheet may pad it. */
 const SEPARATOR_HINT = /^"?sep=([,;|\t])"?[,;\t]*\r?\n(?!"?sep=)/i;
 
 /** Number of rows below the first that can be the real header. */

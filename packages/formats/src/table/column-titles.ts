@@ -8,7 +8,7 @@ import type { KnownLayout, TablePreamble } from "./table-layout.ts";
 /** Placeholder in a row of units for a column without a unit. */
 const NO_UNIT = /^(?:-|no[_ ]?units?)$/i;
 
-/** The words with which a Campbell logger says how it has processed a column. */
+/** The codes of a Campbell logger for the processing of a column. */
 const PROCESSING = /^(?:Smp|Avg|Min|Max|Tot|Std|WVc|TMn|TMx|SMM)$/;
 
 /** The index of a vector's element, as in `gyro[0]`, and a Campbell logger's marks for the time and the record number. */
