@@ -11,8 +11,11 @@ const NO_UNIT = /^(?:-|no[_ ]?units?)$/i;
 /** The codes of a Campbell logger for the processing of a column. */
 const PROCESSING = /^(?:Smp|Avg|Min|Max|Tot|Std|WVc|TMn|TMx|SMM)$/;
 
-/** The index of a vector's element, as in `gyro[0]`, and a Campbell logger's marks for the time and the record number. */
-const NOT_A_UNIT = /^(?:\d+(?:[,:] ?\d+)*|[xyzXYZ]|TS|RN)$/;
+/** The index of a vector's element, as in `gyro[0]`. */
+const INDEX = /^(?:\d+(?:[,:] ?\d+)*|[xyz])$/i;
+
+/** Cells in a row of units that are none: a number, and a Campbell logger's marks for the time and the record number. */
+const NOT_A_UNIT = /^(?:\d+|TS|RN)$/;
 
 /** A column header followed by a unit: `Temp [°C]`, `Temp (°C)`. */
 const WITH_UNIT = /^(.*\S)\s*(?:\[([^\]]+)\]|\(([^()]+)\))$/;
@@ -103,7 +106,7 @@ export function splitTitle(title: string, rules: Rules = FILE_RULES): { name: st
 	const [, plain, square, round] = WITH_UNIT.exec(title) ?? [];
 	const unit = square ?? (rules.unitsInParentheses && round !== undefined && isUnit(round) ? round : null);
 	if (unit === null) return { name: title, unit };
-	return { name: plain!, unit: NOT_A_UNIT.test(unit) ? null : unit };
+	return { name: plain!, unit: INDEX.test(unit) ? null : unit };
 }
 
 /** Returns whether a row only names the processing of each column. On its own, `Min` may mean minutes. */
