@@ -4,7 +4,8 @@ import path from "node:path";
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { loadAutomerge } from "@sensocto/room-doc";
-import { CLI_PROGRAM, findExternalData, launchProcess, waitUntil } from "@sensocto/testkit";
+import { CLI_PROGRAM, findExternalData, freePort, launchProcess, waitUntil } from "@sensocto/testkit";
+import mqtt from "mqtt";
 import pg from "pg";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import {
@@ -13,7 +14,7 @@ import {
 } from "../../src/infrastructure/database/temporary-database.ts";
 import { uuidV7 } from "../../src/infrastructure/database/uuid-v7.ts";
 import { BackupFile } from "../../src/storage/backup/backup-file.ts";
-import { Caller } from "../harness/access-fixture.ts";
+import { AUTH_REQUIRED, Caller } from "../harness/access-fixture.ts";
 import { type Answer, BrowserSession, register } from "../harness/browser-session.ts";
 import { connect } from "../harness/cluster-clients.ts";
 import { DocumentPage } from "../harness/document-page.ts";
@@ -185,6 +186,8 @@ const WITH_ACCOUNTS = [
 	{ release: "bd038824", source: "an encrypted backup", launch: launchOnEncryptedBackup },
 	{ release: "9ada8f91", source: "a data directory", launch: launchOnArchive },
 	{ release: "9ada8f91", source: "an encrypted backup", launch: launchOnEncryptedBackup },
+	{ release: "f60cb778", source: "a data directory", launch: launchOnArchive },
+	{ release: "f60cb778", source: "an encrypted backup", launch: launchOnEncryptedBackup },
 ].filter(({ launch, release }) => launch !== launchOnArchive || archiveOf(release) !== undefined);
 
 /** Tables that record when the server ran, which it did between a release's two backups. */
@@ -225,14 +228,21 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 		...keys.studio_tokens,
 		...keys.course_tokens,
 		...keys.circle_tokens,
+		...keys.house_tokens,
 	};
 	let server: TestServer;
+	let mqttPort: number;
 
+	/** Reports a test as skipped once the data that it needs has expired. */
+	const itUntilExpiry = (data: string) => it.skipIf(Date.now() >= keys.until?.[data] * 1_000);
 	const as = (name: string) => new Caller(server, personalTokens[name]!);
 	const headersOf = (name: string) => callers[name] ?? { authorization: `Bearer ${personalTokens[name]}` };
+	const exported = (name: string, query: string) =>
+		recordedResponse(server, `/api/export?sensors=${query}&format=ndjson`, headersOf(name));
 
 	beforeAll(async () => {
-		server = await launch(release, { AUTH_MODE: "required", TRUSTED_PROXIES: "127.0.0.1" });
+		mqttPort = await freePort();
+		server = await launch(release, { ...AUTH_REQUIRED, MQTT_PORT: String(mqttPort) });
 		await extendTokens(server, release);
 		for (const name of people) {
 			const browser = new BrowserSession(server);
@@ -375,12 +385,7 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 
 		it("undoes a shift with the object that the release returned", async () => {
 			const { samples } = await maker().ok("POST", "/api/sensors/drifted/samples/shift", keys.undo);
-			const exported = await recordedResponse(
-				server,
-				"/api/export?sensors=drifted&format=ndjson",
-				callers.maker!,
-			);
-			expect({ samples, export: exported }).toEqual(answers.undo);
+			expect({ samples, export: await exported("maker", "drifted") }).toEqual(answers.undo);
 		});
 	});
 
@@ -426,9 +431,7 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 
 		it("undoes a stored shift, and leaves the samples that arrived after it", async () => {
 			await as("teacher").ok("POST", `/api/sensors/slow/edits/${keys.shift_edit}/undo`, {});
-			const headers = headersOf("teacher");
-			const exported = await recordedResponse(server, "/api/export?sensors=slow&format=ndjson", headers);
-			expect(exported).toEqual(answers["undo of an edit"]);
+			expect(await exported("teacher", "slow")).toEqual(answers["undo of an edit"]);
 		});
 	});
 
@@ -554,10 +557,6 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 
 	// The walker shares their practice with the guide. Their phone `tablet` is withdrawn, and `spare` is private.
 	describeIf("circle" in keys)("the circle", () => {
-		const isCurrent = (name: string): boolean => Date.now() < keys.until?.[name] * 1_000;
-		const exported = (name: string, query: string) =>
-			recordedResponse(server, `/api/export?sensors=${query}&format=ndjson`, headersOf(name));
-
 		it("returns the stored recipes, accepted conversions and custom webhook", async () => {
 			for (const sensor of ["tariff", "barrel", "churn"]) await expectRecipe(as("tinker"), sensor);
 			for (const [sensor, expected] of Object.entries<object>(answers["accepted offers"])) {
@@ -586,7 +585,7 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 				.toEqual(answers["an exact timestamp"][0]);
 		});
 
-		itIf(isCurrent("guests' devices"))("keeps the guests' devices", async () => {
+		itUntilExpiry("guests' devices")("keeps the guests' devices", async () => {
 			for (const [name, token] of Object.entries<string>(keys.guest_tokens)) {
 				const get = (route: string) => recordedResponse(server, route, { authorization: `Bearer ${token}` });
 				expect([await get("/api/me/devices"), await get("/api/sessions")], name).toMatchObject(
@@ -595,7 +594,7 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 			}
 		});
 
-		itIf(isCurrent("late uploads"))("applies a stored stop to a practice that has waited", async () => {
+		itUntilExpiry("late uploads")("applies a stored stop to a practice that has waited", async () => {
 			for (const { body, id } of Object.values<Answer["body"]>(keys.late_uploads))
 				await as("rambler").ok("PUT", `/api/practice/${id}`, body);
 			for (const [name, expected] of Object.entries(answers["late uploads"]))
@@ -613,6 +612,100 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 				device: { id: "tablet", name: "Tablet" },
 			});
 			expect(Object.keys(await responsesTo(`/api/sessions/${id}`, ["guide", "tinker"]))).toEqual(["tinker"]);
+		});
+	});
+
+	// The resident has Home Assistant, an ESPHome board and Telegraf.
+	describeIf("house_sensors" in keys)("the house", () => {
+		const sensors: string[] = keys.house_sensors?.map(encodeURIComponent);
+
+		it("returns the stored recipes, names and units", async () => {
+			for (const id of sensors) {
+				await expectRecipe(as("resident"), id);
+				const { sensor } = await as("resident").ok("GET", `/api/sensors/${id}`);
+				const attributes: Record<string, object> = {};
+				for (const attribute of sensor.attributes) attributes[attribute.attribute_id] = attribute;
+				expect({ ...sensor, attributes }, id).toMatchObject(answers["names and units"][id]);
+			}
+		});
+
+		it("returns the grouped webhooks, and the download with a room's ticket", async () => {
+			const { thresholds } = await as("keeper").ok("GET", "/api/me/thresholds");
+			const alarms: Record<string, object> = {};
+			for (const threshold of thresholds) alarms[threshold.sensor_id] = threshold;
+			expect(alarms).toMatchObject(answers["grouped webhooks"]);
+			const { reads } = await as("neighbour").ok("GET", "/api/me/data");
+			expect(reads.filter((read: object) => "ticket" in read)).toMatchObject(
+				answers["downloads with a ticket"],
+			);
+		});
+
+		it("shifts the stored notes with their samples", async () => {
+			await as("resident").ok("POST", "/api/sensors/bench/samples/shift", { by_ms: 60_000 });
+			const { annotations } = await as("resident").ok("GET", "/api/sensors/bench/notes");
+			const times: Record<string, unknown> = {};
+			for (const { at, data } of annotations) times[data.text] = [at, data.until ?? null];
+			expect(times).toEqual(answers["shifted notes"]);
+		});
+
+		it("continues a signal in °F, one under an ID with a hash, and a text beside a number", async () => {
+			const from = keys.house_to + 1_000;
+			const lines = [
+				'°F,domain=sensor,entity_id=patio_temperature friendly_name_str="Patio temperature",value=80.5',
+				"probe,url=http://example.org/status?token\\=0123abcd ms=30",
+				"pump,site=well pressure=2.6",
+				'pump,site=well pressure="dry"',
+			].map((line, index) => `${line} ${from + 1_000 * index}`);
+			await as("resident").ok("POST", "/write?precision=ms", lines.join("\n"));
+			const added = () =>
+				Promise.all(sensors.slice(0, 3).map((id) => exported("resident", `${id}&from=${from}`)));
+			await expect.poll(added, WITHIN).toEqual(answers["new lines"]);
+		});
+
+		it("keeps a signal for the topic of its first entity", async () => {
+			const credentials = { username: "board", password: personalTokens.resident!, reconnectPeriod: 0 };
+			const board = await mqtt.connectAsync(`mqtt://127.0.0.1:${mqttPort}`, credentials);
+			onTestFinished(() => board.endAsync());
+			await board.publishAsync("garage/number/power/state", "7.5", { qos: 1 });
+			const lastValue = async (id: string) =>
+				(await as("resident").ok("GET", `/api/sensors/${id}`)).sensor.attributes[0].last_value.payload;
+			await expect
+				.poll(() => Promise.all(["garage", "garage%2Fnumber%2Fpower"].map(lastValue)), WITHIN)
+				.toEqual(answers["a reserved signal"]);
+		});
+	});
+
+	// The runner has paused a phone, and has resumed sharing for the leader's group, but not for the deputy's.
+	describeIf("morning" in keys)("the two groups", () => {
+		/** Uploads a practice from a phone that the server has never seen, and returns who may read its report. */
+		async function readersOfUpload(id: string, from: string) {
+			await as("runner").ok("PUT", `/api/practice/${id}`, { ...keys.stop_late_upload.body, from });
+			const names = ["runner", "leader", "deputy"];
+			const responses = await responsesTo(`/api/reports/${id}?only=people`, names);
+			return Object.fromEntries(names.map((name) => [name, name in responses]));
+		}
+
+		it("returns the goals, the attendance and the past plans", async () => {
+			const { people } = await as("leader").ok("GET", "/api/me/people");
+			const byName: Record<string, object> = {};
+			for (const person of people) byName[person.name] = { last_attended_at: null, ...person };
+			expect(byName).toMatchObject(answers["goals and attendance"]);
+			for (const [name, expected] of Object.entries<object>(answers["past plans"]))
+				expect(await as(name).ok("GET", "/api/me/export"), name).toMatchObject(expected);
+		});
+
+		itUntilExpiry("an upload from a stop")(
+			"applies an ended stop to a practice that has waited",
+			async () => {
+				const { body, id } = keys.stop_late_upload;
+				expect(await readersOfUpload(id, body.from)).toEqual(answers["an upload from a stop"]);
+			},
+		);
+
+		it("applies an open stop to a new practice", async () => {
+			const fromMs = Date.now() - 3_000;
+			const readers = await readersOfUpload(uuidV7(fromMs), new Date(fromMs).toISOString());
+			expect(readers).toEqual(answers["an upload during an open stop"]);
 		});
 	});
 });
