@@ -118,7 +118,6 @@ export function roomsPart(
 	const practiceSharing = new PracticeSharing({
 		clock,
 		database: database.ref,
-		gate: database.gate,
 		grants,
 		phones,
 		rows,

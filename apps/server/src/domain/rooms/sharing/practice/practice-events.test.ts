@@ -2,10 +2,9 @@ import { expect, it } from "vitest";
 import { afterPracticeEvent } from "./practice-events.ts";
 
 const ALL = [{ from: null, until: null }];
-const merge = (ofGuest, hasStarts = true) => ({
+const merge = (ofGuest) => ({
 	kind: "merge",
 	ofGuest,
-	hasStarts,
 	rooms: { account: ["own"], guest: ["guest"] },
 });
 
@@ -33,7 +32,6 @@ it.each([
 	[["stop", merge(ALL), "resume"], "-10"],
 	[[merge(after(["stop"])), "resume"], "-10"],
 	[[merge([])], "-"],
-	[[merge([], false)], "10-"],
 ])("shares after %j the periods '%s'", (events, expected) => {
 	expect(
 		after(events)

@@ -14,8 +14,6 @@ interface Merge {
 	readonly ofGuest: Grants;
 	/** The ids of the practice rooms of each. */
 	readonly rooms: Readonly<Record<"account" | "guest", readonly string[]>>;
-	/** Whether all nodes read {@link PracticeGrant.starts}. */
-	readonly hasStarts: boolean;
 }
 
 /** Everything that can happen to the sharing of a person's practice with one room. */
@@ -63,18 +61,13 @@ export function afterPracticeEvent(
 }
 
 /** The pauses and stops of both apply to the person. The earlier practice of one who has shared none stays private. */
-function merged(own: Grants, { hasStarts, ofGuest, rooms }: Merge, serverMs: number): Grants {
+function merged(own: Grants, { ofGuest, rooms }: Merge, serverMs: number): Grants {
 	const shared = [own, ofGuest].filter((grants) => grants.length > 0);
 	if (shared.length === 0) return own;
 	const holes = shared.flatMap(gapsOf);
 	let starts = own.at(-1)?.starts;
-	for (const id of [
-		...(own.length === 0 ? rooms.account : []),
-		...(ofGuest.length === 0 ? rooms.guest : []),
-	]) {
-		if (hasStarts) starts = { ...starts, [id]: serverMs };
-		else holes.push({ from: null, until: serverMs });
-	}
+	for (const id of [...(own.length === 0 ? rooms.account : []), ...(ofGuest.length === 0 ? rooms.guest : [])])
+		starts = { ...starts, [id]: serverMs };
 	const states = shared.map(toSharing);
 	const after: Sharing = {
 		...toSharing(subtractPeriods(shared.flat(), holes)),

@@ -3,7 +3,6 @@ import { SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { sql } from "kysely";
 import type { DatabaseRef } from "../../../../infrastructure/database/database.ts";
-import type { UpgradeGate } from "../../../../infrastructure/database/upgrade-gate.ts";
 import type { PracticeGrant } from "../../../../policy/rooms.ts";
 import type { RoomRows } from "../../room-rows.ts";
 import type { RoomStore } from "../../room-store.ts";
@@ -19,7 +18,6 @@ import { hasOpenStop, stopsOf } from "./stops.ts";
 export interface PracticeSharingContext {
 	readonly clock: Pick<Clock, "now">;
 	readonly database: DatabaseRef;
-	readonly gate: Pick<UpgradeGate, "isOpen">;
 	readonly grants: Pick<GrantStore, "commit">;
 	readonly phones: Phones;
 	readonly rows: Pick<RoomRows, "grants">;
@@ -88,14 +86,14 @@ export class PracticeSharing {
 
 	/** Gives an account a guest's grants. A room gets no earlier practice that either of them has kept from it. */
 	async transfer(guestId: string, userId: string): Promise<void> {
-		const { gate, grants, rows, store } = this.#context;
+		const { grants, rows, store } = this.#context;
 		const roomIdsOf = (personId: string): string[] => store.practiceRoomsOf(personId).map(({ id }) => id);
 		const rooms = { account: roomIdsOf(userId), guest: roomIdsOf(guestId) };
 		const guestRows = await rows.grants.readPractice(guestId);
 		const steps = [...this.#split(guestId, []), ...this.#split(userId, [])];
 		for (const { roomId } of await rows.grants.readPractice(userId)) {
 			const ofGuest = guestRows.find((row) => row.roomId === roomId)?.grants ?? [];
-			const event: PracticeEvent = { kind: "merge", ofGuest, rooms, hasStarts: gate.isOpen };
+			const event: PracticeEvent = { kind: "merge", ofGuest, rooms };
 			steps.push(...(await this.steps(event, userId, roomId)));
 		}
 		await grants.commit(steps);
