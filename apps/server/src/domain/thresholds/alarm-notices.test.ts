@@ -84,7 +84,7 @@ async function start(peers: Peers = cluster.create().peers, settings = {}) {
 		save: async (id: string, entry?: object) =>
 			void (entry ? files.set(id, JSON.stringify(entry)) : files.delete(id)),
 	};
-	const notices = new AlarmNotices({ log, thresholds, sender, store, peers, gate: { isOpen: true } });
+	const notices = new AlarmNotices({ log, thresholds, sender, store, peers });
 	const supervisor = new Supervisor("alarms", { strategy: "one_for_one", clock }, [
 		{ id: "notices", create: () => notices },
 	]);

@@ -24,8 +24,6 @@ export interface AlarmNoticesContext {
 	readonly sender: AlarmSender;
 	readonly store: MessageStore;
 	readonly peers: Pick<Peers, "call" | "id" | "linked" | "on">;
-	/** The upgrade gate. Version 1.5 would send a chat's summary by email. */
-	readonly gate: { readonly isOpen: boolean };
 }
 
 /** Queues and retries alarm emails and webhooks, so that each is delivered at least once or shown as failed. */
@@ -146,11 +144,11 @@ export class AlarmNotices implements Worker {
 
 	/** Returns whether the summary of an outage takes the place of a notification. */
 	async #leaveToOutage(notice: Notice): Promise<boolean> {
-		const { gate, thresholds } = this.#context;
+		const { thresholds } = this.#context;
 		const current = thresholds.find(notice.threshold.id);
 		if (current === undefined) return false;
 		if (notice.by === "mail") return this.#outages!.hold(notice);
-		const chat = current.webhookGrouped && gate.isOpen ? chatOf(current) : undefined;
+		const chat = current.webhookGrouped ? chatOf(current) : undefined;
 		return chat !== undefined && this.#outages!.hold(notice, chat);
 	}
 

@@ -135,13 +135,11 @@ it("keeps a chat's summary within Pushover's limit", async () => {
 });
 
 it.each([
-	["without the setting", { webhook_grouped: false }, true],
-	["with the payload", { webhook_body: null, webhook_format: "auto" }, true],
-	["without a message", { webhook_body: '"{{sensor}}"' }, true],
-	["until the upgrade gate opens", {}, false],
-])("calls a webhook for each alarm %s", async (_, settings, isOpen) => {
+	["without the setting", { webhook_grouped: false }],
+	["with the payload", { webhook_body: null, webhook_format: "auto" }],
+	["without a message", { webhook_body: '"{{sensor}}"' }],
+])("calls a webhook for each alarm %s", async (_, settings) => {
 	const { home, raise } = await silentHome({ ...CHAT, ...settings });
-	home.gate.isOpen = isOpen;
 	await raise(SENSORS, 10);
 	expect([home.posts.length, home.mails.length]).toEqual([5, 1]);
 });

@@ -118,7 +118,6 @@ export function thresholdsPart(
 	const notices = new AlarmNotices({
 		...shared,
 		sender,
-		gate: database.gate,
 		store: messageFiles(workerFolder(config.dataDir, QUEUE_FOLDER, config.worker), log),
 		peers: cluster.peers,
 	});

@@ -204,7 +204,7 @@ export class AlarmCluster {
 			save: async (id: string, entry?: object) =>
 				void (life.isDead || (entry ? disk.set(id, JSON.stringify(entry)) : disk.delete(id))),
 		};
-		const notices = new AlarmNotices({ log, thresholds, sender, store, peers, gate: { isOpen: true } });
+		const notices = new AlarmNotices({ log, thresholds, sender, store, peers });
 		const lookup = (id: string) => {
 			const record = this.#owner?.live.registry.lookup(id);
 			if (record === undefined || this.#owner!.live === live) return record;

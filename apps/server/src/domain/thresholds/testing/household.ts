@@ -38,7 +38,6 @@ export class Household {
 	readonly posts: string[] = [];
 	/** The sensors that the person may no longer see. */
 	readonly hidden = new Set<string>();
-	readonly gate = { isOpen: true };
 	isMailDown = false;
 	readonly #rows: Map<string, object>;
 
@@ -51,7 +50,7 @@ export class Household {
 
 	/** Starts a node. One that runs alone has no heartbeats, so days pass quickly. */
 	async start(mode: "alone" | "linked", disk = new Map<string, string>()): Promise<void> {
-		const { clock, gate, hidden } = this;
+		const { clock, hidden } = this;
 		const member = mode === "alone" ? this.#cluster.create() : await this.#cluster.start();
 		const { peers } = member;
 		const life = { isDead: false };
@@ -94,7 +93,7 @@ export class Household {
 			save: async (id: string, entry?: object) =>
 				void (life.isDead || (entry ? disk.set(id, JSON.stringify(entry)) : disk.delete(id))),
 		};
-		const notices = new AlarmNotices({ gate, log, thresholds, sender, store, peers });
+		const notices = new AlarmNotices({ log, thresholds, sender, store, peers });
 		const supervisor = new Supervisor("alarms", { strategy: "one_for_one", clock }, [
 			{ id: "notices", create: () => notices },
 		]);
