@@ -39,7 +39,7 @@ const DELETED_WITH_ROW: Record<string, string> = {
 	rooms: "name description join_code configuration",
 	sample_edits: "attribute_id recording_ids",
 	sensor_attribute_chunks: "j",
-	sensor_attributes: "attribute_id attribute_type unit display_name",
+	sensor_attributes: "attribute_id attribute_type unit display_name derived_from",
 	sensors:
 		"external_id sensor_type mac_address reported_mac_address configuration source guest_id replay public_sharing",
 	session_results: "variant fingerprint source_hours",
