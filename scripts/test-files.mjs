@@ -4,7 +4,7 @@ import { EXTENDED, PICTURES, SCREENSHOTS, SMOKE, SUITES } from "./test-suites.mj
 
 const DIRECTORIES = ["apps", "bench", "e2e", "packages"];
 
-/** The long files that every timed check runs: the model tests, which have found most faults, and the released data. */
+/** The long files that every timed check runs: the model tests, which have found most faults, the devices' stories and the released data. */
 const LONG_CORE = [
 	"apps/server/src/storage/documents/peers/document-peers.long.test.ts",
 	"apps/server/src/storage/history/removal/edits-model.long.test.ts",
@@ -14,6 +14,7 @@ const LONG_CORE = [
 	"apps/server/test/access/twin.long.test.ts",
 	"apps/server/test/history/ledger-simulation.long.test.ts",
 	"apps/server/test/sessions/practice-outbox.long.test.ts",
+	"apps/server/test/upgrades/device-stories.long.test.ts",
 	"apps/server/test/upgrades/released.long.test.ts",
 ];
 
