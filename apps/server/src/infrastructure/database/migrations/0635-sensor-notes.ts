@@ -15,7 +15,7 @@ export const sensorNotesMigration: Migration = {
 				add column shared_in uuid[],
 				add column is_by_outsider boolean not null default false,
 				add column removal_id uuid references removals (id) on delete set null;
-			create index room_annotations_removal_id on room_annotations (removal_id) where removal_id is not null;
+			create index room_annotations_removal_id on room_annotations (removal_id);
 			create index room_annotations_of_whole_room on room_annotations (room_id, at) where sensor_id is null;
 			create index users_guest_ids on users using gin (guest_ids);
 
