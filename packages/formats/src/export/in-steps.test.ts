@@ -75,6 +75,19 @@ it("averages a battery's level, but not whether it is charging", async () => {
 	expect((await resampled(battery, { ...STEPS, last: 0 }, 100)).values).toEqual([51, 1]);
 });
 
+it("takes the last angle of a step in which the angles wrap around", async () => {
+	const headings = exportedSignal(
+		[
+			[1, 350],
+			[2, 10],
+			[11, 10],
+			[12, 30],
+		],
+		{ unit: "°" },
+	);
+	expect((await resampled(headings, { ...STEPS, last: 1 }, 100)).values).toEqual([10, 20]);
+});
+
 it("fills a long gap in bounded pages", async () => {
 	const steps = { everyMs: 1, fromMs: 0, first: 0, last: 9_999 };
 	const pages = await Array.fromAsync(

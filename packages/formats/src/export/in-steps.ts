@@ -1,4 +1,4 @@
-import type { JsonValue } from "@sensocto/protocol";
+import { type JsonValue, unitSymbol } from "@sensocto/protocol";
 import type { ExportedSignal, SamplePage } from "./exported-signals.ts";
 import { typeOf } from "./json-values.ts";
 
@@ -33,12 +33,27 @@ interface Step<Value> {
 	clear(): void;
 }
 
-/** The mean of each field's known values, or the last value of a field that is a state. */
+/** Half a turn, by the unit of an angle. */
+const HALF_TURN = new Map([
+	["°", 180],
+	["rad", Math.PI],
+]);
+
+/** Returns how far a field's values may be apart to have a mean. The mean of 350° and 10° is not 180°. */
+function maxSpreadOf(signal: ExportedSignal, field: number): number {
+	if (isState(signal) || typeOf(signal).fields[field]?.states !== undefined) return 0;
+	const unit = signal.fields[field]?.unit ?? signal.unit ?? "";
+	return HALF_TURN.get(unitSymbol(unit)) ?? Number.POSITIVE_INFINITY;
+}
+
+/** The mean of each field's known values, or the last value if they have no mean. */
 class Means implements Step<number> {
 	readonly #sums: Float64Array;
 	readonly #counts: Float64Array;
 	readonly #latest: Float64Array;
-	readonly #isState: readonly boolean[];
+	readonly #lowest: Float64Array;
+	readonly #highest: Float64Array;
+	readonly #maxSpreads: Float64Array;
 	readonly #round: (value: number) => number;
 
 	constructor(signal: ExportedSignal) {
@@ -47,12 +62,11 @@ class Means implements Step<number> {
 		this.#sums = new Float64Array(stride);
 		this.#counts = new Float64Array(stride);
 		this.#latest = new Float64Array(stride);
-		const known = typeOf(signal).fields;
-		this.#isState = Array.from(
-			this.#sums,
-			(_, field) => isState(signal) || known[field]?.states !== undefined,
-		);
+		this.#lowest = new Float64Array(stride);
+		this.#highest = new Float64Array(stride);
+		this.#maxSpreads = this.#sums.map((_, field) => maxSpreadOf(signal, field));
 		this.#round = precision === 32 ? Math.fround : Number;
+		this.clear();
 	}
 
 	add({ values }: SamplePage, index: number): void {
@@ -61,14 +75,18 @@ class Means implements Step<number> {
 			const value = values[index * stride + field] as number;
 			this.#latest[field] = value;
 			if (Number.isNaN(value)) continue;
+			this.#lowest[field] = Math.min(this.#lowest[field]!, value);
+			this.#highest[field] = Math.max(this.#highest[field]!, value);
 			this.#sums[field]! += value;
 			this.#counts[field]!++;
 		}
 	}
 
 	result(out: number[]): void {
-		for (const [field, sum] of this.#sums.entries())
-			out.push(this.#isState[field] ? this.#latest[field]! : this.#round(sum / this.#counts[field]!));
+		for (const [field, sum] of this.#sums.entries()) {
+			const hasNoMean = this.#highest[field]! - this.#lowest[field]! > this.#maxSpreads[field]!;
+			out.push(hasNoMean ? this.#latest[field]! : this.#round(sum / this.#counts[field]!));
+		}
 	}
 
 	latest(out: number[]): void {
@@ -82,6 +100,8 @@ class Means implements Step<number> {
 	clear(): void {
 		this.#sums.fill(0);
 		this.#counts.fill(0);
+		this.#lowest.fill(Number.POSITIVE_INFINITY);
+		this.#highest.fill(Number.NEGATIVE_INFINITY);
 	}
 }
 
