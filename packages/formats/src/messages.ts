@@ -9,6 +9,7 @@ export { checkLines, PAYLOAD_LIMITS, tooLarge, unreadable } from "./message/payl
 export { releasedSeriesOf, seriesOf } from "./message/point-secrets.ts";
 export { JsonReader, type Target } from "./message/read-json.ts";
 export {
+	BYPASSED,
 	type KnownAttribute,
 	type KnownAttributes,
 	type Misfit,

@@ -36,6 +36,9 @@ import { idOf } from "./signal-names.ts";
 /** An event of the sensor's channel. */
 export type SensorEvent = Pick<Message, "event" | "payload">;
 
+/** The internal event which reports that the value of the signal `name` was stored in another signal. */
+export const BYPASSED = "signal_bypassed";
+
 /** An attribute that a sensor has declared or stored. */
 export interface KnownAttribute {
 	readonly type: AttributeType;
@@ -178,6 +181,8 @@ export class SensorReadings {
 	readonly #newColumns = new Map<string, RecipeColumn>();
 	/** The signals for which the message states a unit, as far as that decides where a value is stored. */
 	readonly #labels = new Map<string, Label>();
+	/** The signals whose last value in this message was stored in another signal. */
+	readonly #bypassed = new Set<string>();
 	readonly #droppedKeys = new Set<string>();
 	#storedCount: number | undefined;
 	#events: SensorEvent[] = [];
@@ -247,8 +252,10 @@ export class SensorReadings {
 				type: OTHER_NUMBER.type,
 				keepsUnit: true,
 			};
+			this.#bypassed.add(name);
 			return this.add(apart, value, time);
 		}
+		if (this.#bypassed.size > 0) this.#bypassed.delete(name);
 		if (typeof value !== "number") this.#reportFault(signal, column, isRecord(value) ? value.value : value);
 		this.readings.push(new ShortLivedReading(name, column.read(signal, value), this.#message.timeOr(time)));
 	}
@@ -471,7 +478,8 @@ export class SensorReadings {
 
 	/** Returns the events for the sensor's channel. */
 	events(): SensorEvent[] {
-		return [...this.#events, ...eventsOf(this, this.#message.arrived)];
+		const bypassed = Array.from(this.#bypassed, (name) => ({ event: BYPASSED, payload: { name } }));
+		return [...this.#events, ...eventsOf(this, this.#message.arrived), ...bypassed];
 	}
 }
 

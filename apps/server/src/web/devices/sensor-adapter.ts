@@ -1,3 +1,4 @@
+import { BYPASSED } from "@sensocto/formats/messages";
 import {
 	type BackpressureConfig,
 	LIMITS,
@@ -111,7 +112,8 @@ export class SensorAdapter implements ChannelSocket {
 		for (const event of events) {
 			await yieldIfBusy();
 			try {
-				replies.push(this.take(event));
+				if (event.event === BYPASSED) this.#channel!.bypass?.((event.payload as { name: string }).name);
+				else replies.push(this.take(event));
 			} catch (error) {
 				refusals.push(error);
 			}

@@ -52,6 +52,15 @@ describe("a value in another unit", () => {
 		expect(await sent("/a", bodies)).toEqual([`${name} ${units[0]} [60,60]`]);
 	});
 
+	it("is reported to the alarms of its signal, unless a later value of the message fits", async () => {
+		const device = new TestDevice();
+		const row = (unit, at) => ({ time: 1_799_999_000 + at, water: { value: 5, unit } });
+		await sent("/a", [["L", "gal", "L"].map(row)], device);
+		expect(device.bypassed).toEqual([]);
+		await sent("/a", [row("gal", 3)], device);
+		expect(device.bypassed).toEqual(["water"]);
+	});
+
 	it("is stored apart within one message", async () => {
 		const rows = ["ppm", "ppb"].map((unit, at) => ({ time: 1_800_000_000 + at, gas: { value: at, unit } }));
 		expect(await sent("/a", [rows])).toEqual(["gas ppm [0]", "gas_in_ppb ppb [1]"]);

@@ -228,6 +228,11 @@ export class Sensor implements Worker {
 		this.#recordActivity(now);
 	}
 
+	/** Records that the device has sent a value that an attribute cannot hold. */
+	reject(attributeId: string | undefined): void {
+		for (const watcher of this.#context.watchers.get(this.#record.id) ?? []) watcher.rejected?.(attributeId);
+	}
+
 	/** Publishes the new clock state immediately after the device's clock was set. */
 	clockSet(): void {
 		this.#context.clockSet(this.#record);
@@ -251,7 +256,7 @@ export class Sensor implements Worker {
 
 	*#ingest(frame: PendingFrame, arrived: number, options: IngestOptions): Generator<void, Decision> {
 		const { clock = SERVER_CLOCK, isResolved, onCommit } = options;
-		const { history, watchers } = this.#context;
+		const { history } = this.#context;
 		const past = this.#record.lastSummary?.attributes ?? [];
 		const tooMany = yield* frame.read(this.#store, past, this.signals.defaultsOf, this.#record.interrupted);
 		if (tooMany !== null) return tooMany;
@@ -259,8 +264,7 @@ export class Sensor implements Worker {
 		const ids = registrations.map(({ metadata }) => metadata.attribute_id);
 		const overQuota = ids.length === 0 ? null : this.signals.refuse(ids);
 		const refusal = overQuota ?? frame.refusal;
-		for (const { attribute_id } of frame.invalidValues)
-			for (const watcher of watchers.get(this.#record.id) ?? []) watcher.rejected?.(attribute_id);
+		for (const { attribute_id } of frame.invalidValues) this.reject(attribute_id);
 		if (onCommit !== undefined && refusal !== null) return refusal;
 
 		// The samples of existing attributes are stored even if new ones are over the quota.

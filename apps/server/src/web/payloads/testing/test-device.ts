@@ -1,5 +1,5 @@
 import type { Recipe } from "@sensocto/formats";
-import { NEW_SENSOR, readDate, type SensorSetup } from "@sensocto/formats/messages";
+import { BYPASSED, NEW_SENSOR, readDate, type SensorSetup } from "@sensocto/formats/messages";
 import {
 	type AttributeSummary,
 	phraseText,
@@ -42,6 +42,8 @@ export class TestDevice {
 	readonly recipes = new Map<string, Recipe>();
 	readonly mappings: Mapping[] = [];
 	readonly misfits: string[] = [];
+	/** The signals whose alarms were notified that a value was stored elsewhere. */
+	readonly bypassed: string[] = [];
 	readonly announcements = new Announcements(() => {});
 	readonly #runs = new Map<string, DryRun>();
 	readonly #reader: MessageReader;
@@ -99,7 +101,9 @@ export class TestDevice {
 			for (const part of sensors)
 				await deliver(part, async () =>
 					[...part.events].map((event) =>
-						this.#run(part.id).take(event, NOW, part.timeSource, part.keepsTexts),
+						event.event === BYPASSED
+							? this.bypassed.push(Object(event.payload).name)
+							: this.#run(part.id).take(event, NOW, part.timeSource, part.keepsTexts),
 					),
 				);
 		} catch (error) {
