@@ -64,9 +64,9 @@ export class FieldColumn {
 		return isRecord(value) ? { unit, ...value } : value;
 	}
 
-	/** Returns whether the column has a code or a state for a text. */
-	explains(text: string): boolean {
-		return this.#reader.value(text) !== text;
+	/** Returns whether the column has a code or a state for a value. */
+	explains(value: string | number): boolean {
+		return this.#reader.value(value) !== value;
 	}
 
 	#converted(raw: unknown): unknown {

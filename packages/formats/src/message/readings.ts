@@ -18,6 +18,7 @@ import {
 	typeByValue,
 } from "@sensocto/protocol";
 import { columnOf, hasTextCodes } from "../recipe/apply-column.ts";
+import { convertChangedUnit } from "../recipe/changed-unit.ts";
 import { doubtAbout } from "../recipe/default-units.ts";
 import { isUnitText } from "../recipe/name-units.ts";
 import { typeNamed } from "../recipe/names.ts";
@@ -245,40 +246,53 @@ export class SensorReadings {
 		if (column.isSkipped) return;
 		const hasUnit = typeof value !== "number" || (unit !== undefined && !signal.isSuggested);
 		const other = hasUnit ? this.#otherUnit(signal, column, value) : undefined;
-		if (other !== undefined) {
-			const apart = {
-				name: nameWithUnit(name, other),
-				unit: other,
-				type: OTHER_NUMBER.type,
-				keepsUnit: true,
-			};
-			this.#bypassed.add(name);
-			return this.add(apart, value, time);
-		}
+		if (other !== undefined) return this.#addInOtherUnit(name, other, column, value, time);
 		if (this.#bypassed.size > 0) this.#bypassed.delete(name);
 		if (typeof value !== "number") this.#reportFault(signal, column, isRecord(value) ? value.value : value);
 		this.readings.push(new ShortLivedReading(name, column.read(signal, value), this.#message.timeOr(time)));
 	}
 
-	/** Reports a stated unit that cannot be converted to the signal's. Returns it if the value must be stored apart. */
+	/** Converts a value whose unit the channel cannot convert, or else stores it apart. */
+	#addInOtherUnit(name: string, stated: string, column: FieldColumn, value: unknown, time: unknown): void {
+		const unit = this.ownUnit(name) ?? this.#labels.get(name)!.unit!;
+		const number = numberIn(value)!;
+		const converted = convertChangedUnit(number, stated, unit);
+		// The column's codes for missing values apply to the number as it was sent.
+		if (converted !== undefined)
+			return this.add({ name, unit }, column.explains(number) ? number : converted, time);
+		const apart = nameWithUnit(name, stated);
+		this.misfit(
+			name,
+			phrase`"${name}" is stored in ${unit}, which ${stated} cannot be converted to. These values are stored in "${apart}".`,
+		);
+		this.#bypassed.add(name);
+		this.add({ name: apart, unit: stated, type: OTHER_NUMBER.type, keepsUnit: true }, value, time);
+	}
+
+	/** Returns the stated unit of a value that the signal cannot hold as it is. Reports a unit that may not fit. */
 	#otherUnit(signal: Signal, column: FieldColumn, value: unknown): string | undefined {
 		const { name } = signal;
 		const stated = column.statedUnit(signal, value);
 		if (stated === undefined || nameWithUnit(name, stated).length > LIMITS.nameLength) return undefined;
 		if (!this.#labels.has(name)) this.#labels.set(name, this.#labelOf(signal, stated, value));
 		const { isDefault, unit } = this.#labels.get(name)!;
-		if (unit === null || !(isDefault ? contradictsDefault : areIncompatible)(stated, unit)) return undefined;
+		if (unit === null || !areIncompatible(stated, unit)) return undefined;
 		const own = this.ownUnit(name);
 		if (own !== undefined && !areIncompatible(stated, own)) return undefined;
+		if (isDefault && !contradictsDefault(stated, unit)) {
+			if (own === undefined && this.rules.separateUnits)
+				this.misfit(
+					name,
+					phrase`"${name}" is stored in ${unit}. The unknown unit ${stated} was read as ${unit}.`,
+					unit,
+				);
+			return undefined;
+		}
 		// An earlier release may have given this device's only unit the wrong label, and alarms depend on the signal.
 		if (isDefault && !this.rules.separateUnits && relateUnits(stated, unit) !== "different") {
 			this.misfit(name, phrase`"${name}" is labelled ${unit}, but the device states ${stated}.`, stated);
 			return undefined;
 		}
-		this.misfit(
-			name,
-			phrase`"${name}" is stored in ${own ?? unit}, which ${stated} cannot be converted to. These values are stored in "${nameWithUnit(name, stated)}".`,
-		);
 		return stated;
 	}
 

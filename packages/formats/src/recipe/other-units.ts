@@ -1,4 +1,5 @@
 import { convertUnit, unitSymbol } from "@sensocto/protocol";
+import { isScaledUnit } from "./changed-unit.ts";
 import { isKnownUnit } from "./name-units.ts";
 
 /** Units of common quantities that are not converted, and that no name ends in. */
@@ -39,7 +40,8 @@ export function areIncompatible(stated: string, stored: string): boolean {
 export function isDefiniteUnit(text: string): boolean {
 	const unit = text.replace("μ", "µ").replace("₂", "2").replace(/m3$/, "m³");
 	const [length = "", time] = unit.split("/");
-	const isSpeed = /^(?:[cm]?m|in|ft)$/.test(length) && /^(?:s|min|h|d)$/.test(time ?? "");
+	const isSpeed = /^(?:[cm]?m|km|in|ft|yd)$/.test(length) && /^(?:s|min|h|d)$/.test(time ?? "");
+	if (isScaledUnit(unit, isKnownUnit)) return true;
 	return isSpeed || isKnownUnit(unit) || UNCONVERTED.has(unit) || spellingOf(unit) === "in";
 }
 

@@ -1,6 +1,7 @@
 import { convertUnit, isRecord, type JsonRecord } from "@sensocto/protocol";
 import { numberIn } from "../message/field-values.ts";
 import { cached } from "./cached.ts";
+import { convertChangedUnit } from "./changed-unit.ts";
 import { isKnownUnit, QUANTITIES } from "./name-units.ts";
 import { plainName, roleOf, TIME_NAMES, typeNamed } from "./names.ts";
 
@@ -52,11 +53,20 @@ const wordsFor = cached(
 export const isMeasuredIn = (unit: string, ...names: string[]): boolean =>
 	names.every((name) => wordsFor(unit)?.test(name));
 
+const wordsForRareUnit = cached(
+	(unit) => Object.entries(QUANTITIES).find(([base]) => convertChangedUnit(1, unit, base) !== undefined)?.[1],
+);
+
+/** Like {@link isMeasuredIn}. A rare unit also counts if its field names the quantity, as `SpeedUnit` does. */
+function appliesTo(name: string, [subject, unit]: StatedUnit): boolean {
+	if (subject === "") return isMeasuredIn(unit, name);
+	return [name, subject].every((each) => wordsForRareUnit(unit)?.test(each));
+}
+
 /** Returns the stated unit that applies to a field, given its key and its signal's name. */
 export function unitAmong(units: readonly StatedUnit[], key: string, name: string): string | undefined {
 	const names = [key, name].map(plainName);
-	const fits = ([subject, unit]: StatedUnit) =>
-		isMeasuredIn(unit, name, subject || name) && !NO_MEASURE.test(key);
+	const fits = (stated: StatedUnit) => appliesTo(name, stated) && !NO_MEASURE.test(key);
 	return (units.find(([subject]) => names.includes(subject)) ?? units.find(fits))?.[1];
 }
 

@@ -76,9 +76,36 @@ describe("a value in another unit", () => {
 	it("does not get the default unit of a new signal's type", async () => {
 		expect(await sent("/a", [pressure(1, "atm")])).toEqual(["pressure atm [1]"]);
 		expect(await sent("/a", [pressure(990, "hPa"), pressure(1, "atm")])).toEqual([
-			"pressure hPa [990]",
-			"pressure_in_atm atm [1]",
+			"pressure hPa [990,1013.25]",
 		]);
+	});
+
+	it.each([
+		["rain", "mm", "in", 50.8],
+		["rain", "in/h", "mm/h", 0.0787401574803],
+		["wind", "m/s", "cm/s", 0.02],
+		["wind", "kn", "yd/s", 3.55490280778],
+		["water", "L", "m³", 2_000],
+		["temp", "°C", "m°C", 0.002],
+		["temp", "°C", "0.1°C", 0.2],
+		["temp", "°C", "1/10 °F", -17.6666666667],
+	])("is converted for %s in %s from %s", async (name, first, later, converted) => {
+		const device = new TestDevice();
+		const bodies = [first, later].map((unit) => ({ [name]: 2, [`${name}_unit`]: unit }));
+		expect(await sent("/a", bodies, device)).toContain(`${name} ${first} [2,${converted}]`);
+		expect(device.misfits).toEqual([]);
+	});
+
+	it("is converted if Tasmota's SpeedUnit changes to a rare one", async () => {
+		const body = (Act, SpeedUnit) => ({ TX23: { Speed: { Act } }, SpeedUnit });
+		const [signal] = await sent("tele/t/SENSOR", [body(36, "km/h"), body(10_000, "yd/h")]);
+		expect(signal).toMatch(/km\/h \[36,9.144\]|m\/s \[10,2.54\]/);
+	});
+
+	it("is reported if its unknown unit is read as the default", async () => {
+		const device = new TestDevice();
+		expect(await sent("/a", [{ temp: { value: 20, unit: "Ré" } }], device)).toEqual(["temp °C [20]"]);
+		expect(device.misfits).toEqual([expect.stringContaining("unknown unit Ré")]);
 	});
 
 	it("stays in a signal that an earlier release may have labelled wrongly, and is reported", async () => {
