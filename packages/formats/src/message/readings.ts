@@ -462,6 +462,25 @@ export class SensorReadings {
 		});
 	}
 
+	/** Declares an announced signal. One with values keeps its unit, unless the new unit may correct an assumed one. */
+	announce(signal: Signal): void {
+		const { displayName, name, unit: stated } = signal;
+		const { last, type, unit } = this.#message.known(this.id, name) ?? {};
+		if (!last || !type || !unit || stated === undefined || stated === unit) return this.register(signal);
+		// With another type, the channel would replace even a unit that it can convert.
+		if (!areIncompatible(stated, unit)) return this.register({ name, displayName, unit: stated });
+		if (!areIncompatible(stated, this.ownUnit(name) ?? unit)) return this.register(signal);
+		// Before an announcement, only a percentage is assumed.
+		const isChange =
+			type.unit === null || (this.rules.separateUnits && unit !== "%" && contradictsDefault(stated, unit));
+		if (isChange && type.shape === "scalar" && !type.waveform) return this.register({ name, displayName });
+		this.misfit(
+			name,
+			phrase`"${name}" and its stored samples were relabelled from ${unit} to the announced ${stated}.`,
+		);
+		this.register(signal);
+	}
+
 	/** Returns the type with which this message has declared a signal. */
 	declaredType(name: string): string | undefined {
 		const event = this.#events.findLast(({ payload }) => Object(payload).attribute_id === name);

@@ -126,6 +126,51 @@ describe("a value in another unit", () => {
 	});
 });
 
+describe("an announcement of another unit", () => {
+	async function announced(name, reports, device) {
+		const stat_t = `e/sensor/${name}/state`;
+		for (const [unit_of_meas, value, dev_cla] of reports) {
+			await device.send(`homeassistant/sensor/e/${name}/config`, { stat_t, unit_of_meas, dev_cla });
+			await device.send(stat_t, String(value));
+		}
+		return sent(stat_t, [], device);
+	}
+
+	it.each([
+		["L", "gal", undefined],
+		["m³", "kWh", undefined],
+		["L", "hPa", "pressure"],
+	])("does not relabel values in %s as %s", async (first, later, kind) => {
+		const device = new TestDevice();
+		const reports = [
+			[first, 500],
+			[later, 900, kind],
+			[later, 901, kind],
+			[first, 501],
+		];
+		expect(await announced("meter", reports, device)).toEqual([
+			`meter ${first} [500,501]`,
+			`meter_in_${later} ${later} [900,901]`,
+		]);
+		expect(device.misfits).toEqual(Array(2).fill(expect.stringContaining("cannot be converted")));
+	});
+
+	it("converts the values if the type changes too", async () => {
+		const reports = [
+			["°F", 68],
+			["°C", 30, "temperature"],
+		];
+		expect(await announced("probe", reports, new TestDevice())).toEqual(["probe °F [68,86]"]);
+	});
+
+	it("reports that it replaces a unit that may have been assumed", async () => {
+		const device = new TestDevice();
+		await device.send("e/sensor/humidity/state", "9");
+		expect(await announced("humidity", [["g/m³", 10]], device)).toEqual(["humidity g/m³ [9,10]"]);
+		expect(device.misfits).toEqual([expect.stringContaining("relabelled from % to the announced g/m³")]);
+	});
+});
+
 describe("a position", () => {
 	it.each([{ alt_unit: "ft" }, { units: { alt: "feet" } }, { unit: "ft" }])(
 		"has its altitude converted or kept apart with %o",

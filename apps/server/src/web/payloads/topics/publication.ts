@@ -141,7 +141,7 @@ function announce(topic: string, config: JsonRecord, message: Readings, announce
 		const entity = entityOf(stateTopic, message, announced);
 		const isSeparate = entity && destinationOf(entity, undefined, message, announced) === "own";
 		const target = isSeparate ? message.device(entity.base, entity.path) : message.sensor(sensor!);
-		target.register({ ...states[0]!.signal, name });
+		target.announce({ ...states[0]!.signal, name });
 	}
 	// The other fields of a held message belong to other announcements.
 	message.unread.length = 0;
