@@ -25,6 +25,7 @@ export {
 export { isId, senderKeys } from "./message/record-labels.ts";
 export { findTime, findTimeAxis, readDate, timesIn } from "./message/record-time.ts";
 export { layoutOf } from "./message/row-layout.ts";
+export { factsOf, type StoredRecipe, withoutFacts } from "./message/stored-recipe.ts";
 export { readTable, type Table } from "./message/table-text.ts";
 export { withoutSecrets } from "./message/text-secrets.ts";
 export { type OffsetOf, placeTimes, timeZones } from "./message/time-zones.ts";

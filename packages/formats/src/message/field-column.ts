@@ -8,6 +8,8 @@ import type { Signal } from "./readings.ts";
 export interface OwnerUnit {
 	readonly shown: string;
 	readonly stored: string | null;
+	/** Whether the device had never stated the stored unit, so that the owner has corrected only an assumption. */
+	readonly isAssumed: boolean;
 }
 
 /** The members of an object that a column's factor and codes apply to. */
@@ -55,8 +57,11 @@ export class FieldColumn {
 	read(signal: Signal, raw: unknown): unknown {
 		const value = this.#reader.isIdentity && !this.#replacesUnit ? raw : this.#converted(raw);
 		const unit = this.unitOf(signal);
-		if (this.#owner !== undefined)
-			return inOwnerUnit(value, unitByValue(value) ?? unit, this.#owner, this.#column);
+		if (this.#owner !== undefined) {
+			const isNewUnit = this.#owner.isAssumed && this.statedUnit(signal, raw) !== undefined;
+			const mayBeCorrected = !isNewUnit && this.#column.unit !== this.#owner.shown;
+			return inOwnerUnit(value, unitByValue(value) ?? unit, this.#owner, mayBeCorrected);
+		}
 		if (unit === undefined) return value;
 		if (value === null || isNumeric(value)) return { value, unit };
 		if (unit === signal.unit) return value;
@@ -88,11 +93,11 @@ function inOwnerUnit(
 	value: unknown,
 	unit: string | undefined,
 	{ shown, stored }: OwnerUnit,
-	column: RecipeColumn,
+	mayBeCorrected: boolean,
 ): unknown {
 	if (unit === undefined) return value;
 	// If the channel would not convert this unit, it is the very label that the owner has corrected on the sensor's page.
-	const isRelabelled = column.unit !== shown && convertUnit(1, unit, stored ?? "") === 1;
+	const isRelabelled = mayBeCorrected && convertUnit(1, unit, stored ?? "") === 1;
 	if (!isRelabelled && convertUnit(1, unit, shown) === undefined)
 		return isNumeric(value) ? { value, unit } : value;
 	const convert = (each: unknown): unknown => {

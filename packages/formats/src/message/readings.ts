@@ -1,5 +1,6 @@
 import {
 	type AttributeType,
+	convertUnit,
 	HOUR_MS,
 	isRecord,
 	type JsonPath,
@@ -16,6 +17,7 @@ import {
 	type SensoctoError,
 	STRUCTURED,
 	typeByValue,
+	unitByValue,
 } from "@sensocto/protocol";
 import { columnOf, hasTextCodes } from "../recipe/apply-column.ts";
 import { convertChangedUnit } from "../recipe/changed-unit.ts";
@@ -23,7 +25,7 @@ import { doubtAbout } from "../recipe/default-units.ts";
 import { isUnitText } from "../recipe/name-units.ts";
 import { typeNamed } from "../recipe/names.ts";
 import { areIncompatible, contradictsDefault, nameWithUnit } from "../recipe/other-units.ts";
-import type { Recipe, RecipeColumn } from "../recipe/recipe.ts";
+import type { RecipeColumn } from "../recipe/recipe.ts";
 import { CURRENT, RULES, type Rules } from "../recipe/rules.ts";
 import { isBatteryVoltage } from "./battery-volts.ts";
 import { FieldColumn } from "./field-column.ts";
@@ -33,6 +35,7 @@ import { PAYLOAD_LIMITS, tooLarge } from "./payload-limits.ts";
 import { readDate } from "./record-time.ts";
 import { eventsOf } from "./sensor-events.ts";
 import { idOf } from "./signal-names.ts";
+import type { StoredRecipe } from "./stored-recipe.ts";
 
 /** An event of the sensor's channel. */
 export type SensorEvent = Pick<Message, "event" | "payload">;
@@ -52,7 +55,7 @@ export type KnownAttributes = (sensorId: string, name: string) => KnownAttribute
 
 /** The settings with which a sensor's messages are read. */
 export interface SensorSetup {
-	readonly recipe: Recipe;
+	readonly recipe: StoredRecipe;
 	/** Whether this is the sensor's first message. */
 	readonly isNew?: boolean;
 	/** Number of signals that count towards the sensor's limit. */
@@ -152,7 +155,7 @@ export class SensorReadings {
 	readonly id: string;
 	readonly rules: Rules;
 	readonly misfits: Misfit[] = [];
-	recipe: Recipe;
+	recipe: StoredRecipe;
 	/** Whether the rows, time and sensor of the recipe are still to be suggested. */
 	isNew: boolean;
 	/** Whether the recipe has divided the message into rows. */
@@ -180,6 +183,8 @@ export class SensorReadings {
 	readonly #given: SensorSetup["given"];
 	readonly #columns = new Map<string, FieldColumn>();
 	readonly #newColumns = new Map<string, RecipeColumn>();
+	/** This message's changes to the recipe's `assumed_units`. */
+	readonly #assumedUnits = new Map<string, boolean>();
 	/** The signals for which the message states a unit, as far as that decides where a value is stored. */
 	readonly #labels = new Map<string, Label>();
 	/** The signals whose last value in this message was stored in another signal. */
@@ -224,9 +229,11 @@ export class SensorReadings {
 	}
 
 	/** The parts of the recipe that this message has suggested, if any. */
-	get addition(): Recipe | undefined {
-		if (this.#newColumns.size === 0 && this.recipe.columns !== undefined) return undefined;
-		return { ...this.recipe, columns: Object.fromEntries(this.#newColumns) };
+	get addition(): StoredRecipe | undefined {
+		const { assumed_units: _stored, ...recipe } = this.recipe;
+		const units = this.#assumedUnits.size > 0 && { assumed_units: Object.fromEntries(this.#assumedUnits) };
+		if (this.#newColumns.size === 0 && !units && recipe.columns !== undefined) return undefined;
+		return { ...recipe, ...units, columns: Object.fromEntries(this.#newColumns) };
 	}
 
 	/** Adds a value of a field, as the field's column specifies. */
@@ -276,7 +283,10 @@ export class SensorReadings {
 		if (stated === undefined || nameWithUnit(name, stated).length > LIMITS.nameLength) return undefined;
 		if (!this.#labels.has(name)) this.#labels.set(name, this.#labelOf(signal, stated, value));
 		const { isDefault, unit } = this.#labels.get(name)!;
-		if (unit === null || !areIncompatible(stated, unit)) return undefined;
+		if (unit === null) return undefined;
+		if (this.#hasAssumedUnit(name) && this.ownUnit(name) === undefined && convertUnit(1, stated, unit) === 1)
+			this.#assumedUnits.set(name, false);
+		if (!areIncompatible(stated, unit)) return undefined;
 		const own = this.ownUnit(name);
 		if (own !== undefined && !areIncompatible(stated, own)) return undefined;
 		if (isDefault && !contradictsDefault(stated, unit)) {
@@ -294,6 +304,10 @@ export class SensorReadings {
 			return undefined;
 		}
 		return stated;
+	}
+
+	#hasAssumedUnit(name: string): boolean {
+		return (this.#assumedUnits.get(name) ?? this.recipe.assumed_units?.[name]) === true;
 	}
 
 	/** @param first The first unit that the message states for the signal. */
@@ -394,7 +408,10 @@ export class SensorReadings {
 	#addColumn(name: string): FieldColumn {
 		const shown = this.#given?.get(idOf(name))?.unit;
 		const known = shown ? this.#message.known(this.id, name) : undefined;
-		const owner = shown && known && shown !== known.unit ? { shown, stored: known.unit } : undefined;
+		const owner =
+			shown && known && shown !== known.unit
+				? { shown, stored: known.unit, isAssumed: this.#hasAssumedUnit(name) }
+				: undefined;
 		const column = new FieldColumn(this.#storedColumn(name) ?? PLAIN, owner);
 		this.#columns.set(name, column);
 		this.keepsNumbers &&= column.keepsNumbers;
@@ -421,6 +438,9 @@ export class SensorReadings {
 		if (stored !== undefined || !isStorable(name)) return;
 		this.#storedCount ??= Object.keys(this.recipe.columns ?? {}).length;
 		if (this.#storedCount + this.#newColumns.size >= LIMITS.attributesPerSensor) return;
+		const isBare = doubt === undefined && (signal.unit ?? unitByValue(raw)) === undefined;
+		const hasDefault = isBare && this.rules.recordedUnits && typeNamed(type ?? name)?.unit;
+		if (hasDefault && this.#message.known(this.id, name) === undefined) this.#assumedUnits.set(name, true);
 		this.#newColumns.set(name, {
 			...(isNew && doubt === undefined && type !== undefined && { type }),
 			...(signal.isSuggested && signal.unit !== undefined && { unit: signal.unit }),

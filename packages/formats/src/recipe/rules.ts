@@ -40,6 +40,8 @@ const SINCE = {
 	namedRecords: "1.7",
 	/** A value whose unit contradicts the default of its signal's type is stored in a signal of its own. */
 	separateUnits: "1.7",
+	/** The recipe records which units were assumed, so that a stated one is converted to the owner's correction. */
+	recordedUnits: "1.7",
 	/** A table's columns with the same name are numbered, and a header as wide as the table can be a title. */
 	titledTables: "1.7",
 } as const satisfies Record<string, Release>;

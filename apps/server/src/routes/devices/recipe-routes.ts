@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Recipe } from "@sensocto/formats";
+import { factsOf, withoutFacts } from "@sensocto/formats/messages";
 import { SensoctoError } from "@sensocto/protocol";
 import {
 	recipePreviewSchema,
@@ -67,7 +68,7 @@ export async function recipeRoutes(app: TypedApp, context: RecipeRoutesContext):
 	function topicRecipe(sensorId: string): TopicRecipe | undefined {
 		const topic = recent.get(sensorId)?.messages.at(-1)?.topic;
 		const recipe = recipes.get(sensorId);
-		return topic === undefined || recipe === undefined ? undefined : { topic, recipe };
+		return topic === undefined || recipe === undefined ? undefined : { topic, recipe: withoutFacts(recipe) };
 	}
 
 	function offersFor(who: Identity, sensorId: string, { owner }: RecentInput): SensorRecipe["offers"] {
@@ -88,7 +89,7 @@ export async function recipeRoutes(app: TypedApp, context: RecipeRoutesContext):
 		const recipe = recipes.get(sensorId);
 		const input = inputFor(who, sensorId);
 		return {
-			recipe: recipe?.columns === undefined ? null : recipe,
+			recipe: recipe?.columns === undefined ? null : withoutFacts(recipe),
 			messages: (input?.messages ?? []).map((message) => ({
 				topic: message.topic,
 				at: new Date(message.at).toISOString(),
@@ -103,7 +104,7 @@ export async function recipeRoutes(app: TypedApp, context: RecipeRoutesContext):
 	function change(sensorId: string, requested: Recipe) {
 		const record = recordOf(sensorId);
 		const before = recipes.get(sensorId) ?? newSensor(context.gate).recipe;
-		const recipe = { rules: before.rules, columns: {}, ...requested };
+		const recipe = { rules: before.rules, columns: {}, ...requested, ...factsOf(before) };
 		const { attributes } = directory.get().show(sensorId);
 		return { attributes, recipe, record, labels: changedLabels(before, recipe, attributes) };
 	}

@@ -1,3 +1,4 @@
+import { NEW_SENSOR } from "@sensocto/formats/messages";
 import { describe, expect, it } from "vitest";
 import { TestDevice } from "./testing/test-device.ts";
 
@@ -123,6 +124,22 @@ describe("a value in another unit", () => {
 			`w,domain=weather,entity_id=x temperature=${value},temperature_unit_str="${unit}"`;
 		await sent("/write", [line(70, "°F"), line(20, "°C")], device);
 		expect(device.signals[0][4]).toEqual([70, 68]);
+	});
+});
+
+describe("the owner's correction to °F", () => {
+	it.each([
+		["converts a stated unit that was only assumed", [68], 104],
+		["converts a unit other than the one that was stated", [68, "20 K"], 104],
+		["overrides the unit that the device has always stated", ["68 °C"], 40],
+		["overrides a unit that the device has stated since", [68, "68 °C"], 40],
+	])("%s", async (_, earlier, expected) => {
+		const given = new Map();
+		const device = new TestDevice({ ...NEW_SENSOR, given });
+		for (const temp of earlier) await device.send("/a", { temp });
+		given.set("temp", { unit: "°F" });
+		for (const temp of ["40 °C", { value: 40, unit: "C" }, 70]) await device.send("/a", { temp });
+		expect(device.signals[0][4].slice(-3)).toEqual([expected, expected, 70]);
 	});
 });
 

@@ -1,6 +1,6 @@
 import { isAscii } from "node:buffer";
 import { gzipSync } from "node:zlib";
-import { DATE_NAMES, LABEL_NAMES, SIGNAL_NAMES, TIME_NAMES } from "@sensocto/formats/messages";
+import { DATE_NAMES, LABEL_NAMES, SIGNAL_NAMES, TIME_NAMES, withoutFacts } from "@sensocto/formats/messages";
 import { formatPath, type JsonPath, parsePath, SensoctoError } from "@sensocto/protocol";
 import { recipeSchema } from "@sensocto/protocol/schemas";
 import fc from "fast-check";
@@ -188,7 +188,7 @@ it("keeps any recipe valid, whatever message it is applied to", async () => {
 			const device = new TestDevice({ recipe: recipeSchema.parse({ version: 1, ...recipe }) });
 			await device.send(to, payload);
 			for (const stored of device.recipes.values())
-				expect(recipeSchema.safeParse(stored).error).toBeUndefined();
+				expect(recipeSchema.safeParse(withoutFacts(stored)).error).toBeUndefined();
 		}),
 		{ numRuns },
 	);

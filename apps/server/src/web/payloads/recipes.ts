@@ -1,16 +1,19 @@
-import type { Recipe } from "@sensocto/formats";
+import type { StoredRecipe } from "@sensocto/formats/messages";
 import { RECIPE_LIMITS } from "@sensocto/protocol/schemas";
 import { sql } from "kysely";
 import type { Logger } from "pino";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { PendingWrites, type Unstored } from "../../infrastructure/pending-writes.ts";
 
-/** Returns a recipe with the columns of `addition` that it lacks. Everything that it has stays as it is. */
-export function extended(recipe: Recipe | undefined, addition: Recipe): Recipe {
+/** Returns a recipe with the columns of `addition` that it lacks. Only its `assumed_units` can be overwritten. */
+export function extended(recipe: StoredRecipe | undefined, addition: StoredRecipe): StoredRecipe {
 	const columns = new Map(Object.entries(recipe?.columns ?? {}));
 	for (const [field, column] of Object.entries(addition.columns ?? {}))
 		if (!columns.has(field) && columns.size < RECIPE_LIMITS.columns) columns.set(field, column);
-	return { ...(recipe ?? addition), columns: Object.fromEntries(columns) };
+	const units = addition.assumed_units && {
+		assumed_units: { ...recipe?.assumed_units, ...addition.assumed_units },
+	};
+	return { ...(recipe ?? addition), ...units, columns: Object.fromEntries(columns) };
 }
 
 /**
@@ -18,14 +21,14 @@ export function extended(recipe: Recipe | undefined, addition: Recipe): Recipe {
  *
  * 1. An owner's change is stored before it takes effect.
  * 2. An addition from a message takes effect immediately and is stored later, so ingestion never waits for the database.
- * 3. An addition never replaces a stored part, whichever node has written it.
+ * 3. An addition never replaces a stored setting, whichever node has written it.
  */
 export class Recipes {
 	/** The additions that are not stored yet, by sensor id. */
-	readonly unsaved: PendingWrites<string, Recipe>;
+	readonly unsaved: PendingWrites<string, StoredRecipe>;
 	readonly #database: DatabaseRef;
 	readonly #exists: (sensorId: string) => boolean;
-	readonly #bySensor = new Map<string, Recipe>();
+	readonly #bySensor = new Map<string, StoredRecipe>();
 
 	constructor(database: DatabaseRef, log: Logger, exists: (sensorId: string) => boolean) {
 		this.#database = database;
@@ -33,18 +36,18 @@ export class Recipes {
 		this.unsaved = new PendingWrites({ name: "Sensor recipes", log, write: (batch) => this.#write(batch) });
 	}
 
-	get(sensorId: string): Recipe | undefined {
+	get(sensorId: string): StoredRecipe | undefined {
 		return this.#bySensor.get(sensorId);
 	}
 
 	/** Adds the parts that a message has suggested. */
-	extend(sensorId: string, addition: Recipe): void {
+	extend(sensorId: string, addition: StoredRecipe): void {
 		this.#bySensor.set(sensorId, extended(this.get(sensorId), addition));
 		this.unsaved.mark(sensorId, extended(this.unsaved.get(sensorId), addition));
 	}
 
 	/** Replaces a sensor's recipe. */
-	async replace(sensorId: string, recipe: Recipe): Promise<void> {
+	async replace(sensorId: string, recipe: StoredRecipe): Promise<void> {
 		await sql`insert into sensor_recipes values (${sensorId}, ${JSON.stringify(recipe)})
 			on conflict (sensor_id) do update set recipe = excluded.recipe`.execute(this.#kysely);
 		this.unsaved.delete(sensorId);
@@ -72,7 +75,7 @@ export class Recipes {
 	}
 
 	/** Writes additions. Each remains unsaved until its sensor has a row, or no longer exists. */
-	async #write(batch: ReadonlyMap<string, Recipe>): Promise<Unstored<string>> {
+	async #write(batch: ReadonlyMap<string, StoredRecipe>): Promise<Unstored<string>> {
 		for (const id of batch.keys()) if (!this.#exists(id)) this.forget(id);
 		const additions = Object.fromEntries([...batch].filter(([id]) => this.unsaved.has(id)));
 		const { rows } = await sql<{ sensor_id: string }>`
@@ -81,7 +84,9 @@ export class Recipes {
 			where exists (select from sensors where external_id = key)
 			on conflict (sensor_id) do update set recipe = jsonb_set(
 				stored.recipe, '{columns}', (excluded.recipe -> 'columns') || coalesce(stored.recipe -> 'columns', '{}')
-			)
+			) || case when excluded.recipe -> 'assumed_units' is null then '{}' else jsonb_build_object(
+				'assumed_units', coalesce(stored.recipe -> 'assumed_units', '{}') || (excluded.recipe -> 'assumed_units')
+			) end
 			returning sensor_id`.execute(this.#kysely);
 		const stored = new Set(rows.map(({ sensor_id }) => sensor_id));
 		return { postponed: [...batch.keys()].filter((id) => !stored.has(id)) };
