@@ -6,7 +6,7 @@ export { Flattener } from "./message/flatten.ts";
 export { BYTE_ESCAPE } from "./message/latin-1.ts";
 export { addFields, addPoint, MAX_LINE, type Point, parseLine } from "./message/line-protocol.ts";
 export { checkLines, PAYLOAD_LIMITS, tooLarge, unreadable } from "./message/payload-limits.ts";
-export { releasedSeriesOf, seriesOf } from "./message/point-secrets.ts";
+export { keyedSeriesOf, releasedSeriesOf, seriesChecksum, seriesOf } from "./message/point-secrets.ts";
 export { JsonReader, type Target } from "./message/read-json.ts";
 export {
 	BYPASSED,

@@ -12,6 +12,14 @@ export function seriesOf({ measurement, tags }: Point): string[] {
 	return [shownTag("", measurement), ...Array.from(tags, ([key, value]) => shownTag(key, value))];
 }
 
+/** Like {@link seriesOf}, with the key before each tag value. */
+export function keyedSeriesOf({ measurement, tags }: Point): string[] {
+	return [shownTag("", measurement), ...Array.from(tags, ([key, value]) => `${key}=${shownTag(key, value)}`)];
+}
+
+/** Returns a checksum that distinguishes series with the same tag values. */
+export const seriesChecksum = (point: Point): string => checksumOf(keyedSeriesOf(point).join("\n"));
+
 /** Like {@link seriesOf} for the sensors of 1.6 and earlier, which lack every tag with the name of a secret. */
 export function releasedSeriesOf({ measurement, tags }: Point): string[] {
 	return [measurement, ...[...tags].flatMap(([key, value]) => (isSecret(key, value) ? [] : value))];

@@ -2,16 +2,18 @@ import type { Recipe } from "../recipe/recipe.ts";
 
 /** A sensor's recipe, with the facts that the server has learned about its device. Users neither see nor set them. */
 export interface StoredRecipe extends Recipe {
+	/** The checksum of the series of line protocol that has created the sensor. */
+	series?: string;
 	/** By field: true if its signal has a default unit that the device had not stated before the owner changed it. */
 	assumed_units?: Readonly<Record<string, boolean>>;
 }
 
 /** Returns a recipe as its owner sees it. */
-export function withoutFacts({ assumed_units: _units, ...recipe }: StoredRecipe): Recipe {
+export function withoutFacts({ assumed_units: _units, series: _series, ...recipe }: StoredRecipe): Recipe {
 	return recipe;
 }
 
 /** Returns the parts of a stored recipe that remain when its owner replaces it. */
-export function factsOf({ assumed_units }: StoredRecipe): Omit<StoredRecipe, keyof Recipe> {
-	return { ...(assumed_units && { assumed_units }) };
+export function factsOf({ assumed_units, series }: StoredRecipe): Omit<StoredRecipe, keyof Recipe> {
+	return { ...(assumed_units && { assumed_units }), ...(series && { series }) };
 }

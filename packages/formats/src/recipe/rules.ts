@@ -36,6 +36,8 @@ const SINCE = {
 	newestPoints: "1.4",
 	/** Line protocol keeps the tags and fields with the name of a secret, unless they hold a credential. */
 	allNames: "1.7",
+	/** A sensor belongs to the series that has created it, even if another one has the same tag values. */
+	ownSeries: "1.7",
 	/** A record in a list is named by its quantity, whatever the key of its value. */
 	namedRecords: "1.7",
 	/** A value whose unit contradicts the default of its signal's type is stored in a signal of its own. */

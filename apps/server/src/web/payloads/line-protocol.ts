@@ -13,7 +13,7 @@ import {
 } from "@sensocto/formats/messages";
 import { describeReceived, roundedTimestamp } from "@sensocto/protocol";
 import { CompiledLines } from "./compiled-lines.ts";
-import { seriesId } from "./series-id.ts";
+import { seriesSensor } from "./series-id.ts";
 import type { Content } from "./unpack.ts";
 
 /** Milliseconds per unit of a timestamp, by the `precision` parameter of InfluxDB 1 and 2. */
@@ -87,7 +87,7 @@ export function readLineProtocol(
 			);
 			continue;
 		}
-		const sensor = message.sensor(sensorId || seriesId(point, message.setupOf));
+		const sensor = sensorId === "" ? seriesSensor(point, message) : message.sensor(sensorId);
 		sensor.keepsTexts = true;
 		sensor.keepsTimes = true;
 		sensor.hasPoints = true;

@@ -2,10 +2,14 @@ import { hash } from "node:crypto";
 import {
 	CURRENT,
 	isSecret,
+	keyedSeriesOf,
 	type Point,
+	type Readings,
 	RULES,
 	releasedSeriesOf,
+	type SensorReadings,
 	type SetupOf,
+	seriesChecksum,
 	seriesOf,
 } from "@sensocto/formats/messages";
 import { LIMITS } from "@sensocto/protocol";
@@ -13,8 +17,31 @@ import { LIMITS } from "@sensocto/protocol";
 /** Length to which the id of a series is shortened, in bytes. It leaves room for a hash and for a user's suffix. */
 const SHORT_ID_BYTES = 180;
 
+/**
+ * Returns the sensor of a series. If another series has the same tag values and came first, the id includes the tag keys.
+ *
+ * Invariant: a series that has a sensor keeps it.
+ */
+export function seriesSensor(point: Point, message: Readings): SensorReadings {
+	const plain = message.sensor(seriesId(point, message.setupOf));
+	if (!plain.rules.ownSeries) return plain;
+	const series = seriesChecksum(point);
+	const { series: owner } = plain.recipe;
+	if (owner === series || (owner === undefined && !plain.isNew)) return plain;
+	const keyed = keyedSeriesOf(point).join("/");
+	const ids = [...(fits(keyed) ? [keyed] : []), shortened(keyed, series)];
+	const own = ids.find((id) => message.setupOf(id).recipe.series === series);
+	if (own !== undefined) return message.sensor(own);
+	for (const id of [plain.id, ...ids]) {
+		const sensor = message.sensor(id);
+		if (sensor.isNew && sensor.recipe.series === undefined) sensor.recipe = { ...sensor.recipe, series };
+		if (sensor.recipe.series === series) return sensor;
+	}
+	return message.sensor(ids.at(-1)!);
+}
+
 /** Returns the id of a series' sensor. A series for which an earlier release has created a sensor keeps it. */
-export function seriesId(point: Point, setupOf: SetupOf): string {
+function seriesId(point: Point, setupOf: SetupOf): string {
 	const whole = seriesOf(point).join("/");
 	const id = fits(whole) ? whole : shortened(whole, whole);
 	const plain = releasedSeriesOf(point).join("/");

@@ -59,6 +59,14 @@ export const CORRECTIONS: readonly Correction[] = [
 		covers: ({ earlier, story }) => isNew(earlier) && story.source.endsWith("list of readings"),
 	},
 	{
+		of: [V1_5, V1_6],
+		reason: "Two series that differ only in the key of a tag no longer share a new sensor.",
+		covers: ({ earlier, others, story }) =>
+			isNew(earlier) &&
+			story.source.endsWith("unit as a tag") &&
+			others.some(({ sensorId }) => sensorId.replace(/\w+=/g, "") === earlier.sensorId),
+	},
+	{
 		of: [V1_6],
 		reason: "A word no longer moves a state topic to a new sensor. Its numbers stay in the common one.",
 		covers: ({ earlier, others, round, story }) => {

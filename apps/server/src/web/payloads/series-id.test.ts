@@ -1,0 +1,37 @@
+import { describe, expect, it } from "vitest";
+import { TestDevice } from "./testing/test-device.ts";
+
+const OLD = { version: 1, rules: "1.4", columns: {} } as const;
+
+async function written(bodies: string[], device = new TestDevice()): Promise<string[]> {
+	for (const body of bodies) await device.send("/write", body);
+	return device.signals.map(([sensor, id, , unit, values]) => `${sensor} ${id} ${unit ?? "-"} ${values}`);
+}
+
+describe("series with the same tag values", () => {
+	const LINES = ["m,a=z v=1", "m,b=z v=2", "m,b=z v=4", "m,a=z v=3"];
+
+	it("get a sensor each, in one message or several", async () => {
+		for (const bodies of [LINES, [LINES.join("\n")]])
+			expect(await written(bodies)).toEqual(["m/z v - 1,3", "m/b=z v - 2,4"]);
+	});
+
+	it("stay apart if a value contains a slash or an equals sign", async () => {
+		const series = ["m,a=x/y", "m,c=a\\=x/b\\=y", "m,a=x,b=y", "m/x,a=y"];
+		const signals = await written([...series, ...series].map((each, at) => `${each} v=${at % 4}`));
+		expect(signals.map((each) => each.slice(-3))).toEqual(["0,0", "1,1", "2,2", "3,3"]);
+	});
+
+	it("keep their sensors when the first one is deleted", async () => {
+		const device = new TestDevice();
+		await written(LINES.slice(0, 2), device);
+		device.recipes.delete("m/z");
+		expect(await written(["m,b=z v=4"], device)).toContain("m/b=z v - 2,4");
+	});
+
+	it("keep sharing a sensor of an earlier release", async () => {
+		const device = new TestDevice();
+		device.recipes.set("m/z", OLD);
+		expect(await written(LINES, device)).toEqual(["m/z v - 1,2,4,3"]);
+	});
+});
