@@ -35,3 +35,31 @@ describe("series with the same tag values", () => {
 		expect(await written(LINES, device)).toEqual(["m/z v - 1,2,4,3"]);
 	});
 });
+
+describe("an entity of Home Assistant whose measurement is a new unit", () => {
+	const line = (unit, value) => `${unit},domain=sensor,entity_id=x value=${value}`;
+
+	it("stays in its sensor", async () => {
+		const twice = [1_799_999_000, 1_799_999_001].map((time) => `${line("°F", 68)} ${time}`).join("\n");
+		expect(await written([line("°C", 4), twice, line("°C", 5)])).toEqual(["°C/sensor/x value °C 4,20,20,5"]);
+	});
+
+	it("notifies its alarms if the unit cannot be converted", async () => {
+		const device = new TestDevice();
+		expect(await written([line("L", 4), line("gal", 9)], device)).toEqual([
+			"L/sensor/x value L 4",
+			"L/sensor/x value_in_gal gal 9",
+		]);
+		expect(device.bypassed).toEqual(["value"]);
+	});
+
+	it("keeps both sensors if an earlier release has split it", async () => {
+		const signals = ["°C", "°F"].map((unit) => [`${unit}/sensor/x`, "value", "temperature", unit]);
+		const device = new TestDevice(undefined, signals);
+		for (const [id] of signals) device.recipes.set(id, OLD);
+		expect(await written([line("°C", 4), line("°F", 68)], device)).toEqual([
+			"°C/sensor/x value °C 4",
+			"°F/sensor/x value °F 68",
+		]);
+	});
+});

@@ -13,6 +13,7 @@ import {
 	seriesOf,
 } from "@sensocto/formats/messages";
 import { LIMITS } from "@sensocto/protocol";
+import { sensorInOtherUnit } from "./entity-sensor.ts";
 
 /** Length to which the id of a series is shortened, in bytes. It leaves room for a hash and for a user's suffix. */
 const SHORT_ID_BYTES = 180;
@@ -24,6 +25,8 @@ const SHORT_ID_BYTES = 180;
  */
 export function seriesSensor(point: Point, message: Readings): SensorReadings {
 	const plain = message.sensor(seriesId(point, message.setupOf));
+	const earlier = plain.isNew && plain.isEmpty ? sensorInOtherUnit(point, message) : undefined;
+	if (earlier !== undefined) return message.sensor(earlier);
 	if (!plain.rules.ownSeries) return plain;
 	const series = seriesChecksum(point);
 	const { series: owner } = plain.recipe;

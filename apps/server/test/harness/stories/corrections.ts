@@ -67,6 +67,17 @@ export const CORRECTIONS: readonly Correction[] = [
 			others.some(({ sensorId }) => sensorId.replace(/\w+=/g, "") === earlier.sensorId),
 	},
 	{
+		of: [V1_5, V1_6],
+		reason: "An entity of Home Assistant that changes its unit no longer moves to a new sensor.",
+		covers: ({ current, earlier, others, round, story }) => {
+			const entity = earlier.sensorId.split("/").slice(-2).join("/");
+			const kept = others.filter(({ sensorId }) => sensorId.endsWith(`/${entity}`));
+			const isStored = story.steps[round]!.kind !== "number" || kept.some(({ values }) => values.has(round));
+			const isEntity = story.source.endsWith("InfluxDB integration");
+			return isEntity && isNew(earlier) && current === undefined && kept.length > 0 && isStored;
+		},
+	},
+	{
 		of: [V1_6],
 		reason: "A word no longer moves a state topic to a new sensor. Its numbers stay in the common one.",
 		covers: ({ earlier, others, round, story }) => {
