@@ -24,7 +24,7 @@ import { describeSignal, impliedUnit, isDigits, namesIntervals } from "./describ
 import { reportDropped, reportOtherTimes } from "./dropped-fields.ts";
 import { hasField, isNumeric } from "./field-values.ts";
 import { isOffGlobe, withStatedUnits } from "./position-values.ts";
-import { type NamedQuantity, namedQuantity, withPlainValue } from "./quantity-names.ts";
+import { type NamedQuantity, namedQuantity, withPlainName, withPlainValue } from "./quantity-names.ts";
 import type { Readings, SensorReadings, Signal } from "./readings.ts";
 import { labelChecker, labelKeys, labelsOf, senderKeys } from "./record-labels.ts";
 import { findTime, findTimeAxis, isFeature, readDate, readDateOrLocal } from "./record-time.ts";
@@ -252,9 +252,10 @@ export class Flattener {
 			const labels = isRecord(item) ? labelsFor(item) : [];
 			if (rules.namedRecords && isRecord(item)) {
 				const inner = { ...scope, path: { parent: scope.path, key: index } };
-				const quantity = namedQuantity(item, !isSeries && labels.length === 0);
-				if (quantity !== undefined && (outer !== undefined || !isLabelled(item, labels))) {
-					this.#quantity(item, quantity, labels, inner, list);
+				const plain = withPlainName(item);
+				const quantity = namedQuantity(plain, !isSeries && labels.length === 0);
+				if (quantity !== undefined && (outer !== undefined || plain !== item || !isLabelled(item, labels))) {
+					this.#quantity(plain, quantity, labels, inner, list);
 					continue;
 				}
 			}

@@ -1,4 +1,4 @@
-import type { JsonRecord } from "@sensocto/protocol";
+import { isRecord, type JsonRecord } from "@sensocto/protocol";
 import { isQuantity } from "../recipe/name-units.ts";
 import { DATE_NAMES, isTimeName, plainName, roleOf, SIGNAL_NAMES } from "../recipe/names.ts";
 import { isNumeric } from "./field-values.ts";
@@ -10,10 +10,16 @@ const VALUE_NAME =
 
 /** Names of the field that holds the quantity of a record, best first. */
 const QUANTITY_NAMES: readonly RegExp[] = [
-	/^(?:quantity|measure(?:ment|and)?|metric|param(?:eter)?|variable|property|phenomenon|observation)(?:name|type)?$/,
+	/^(?:quantity|measure(?:ment|and)?|metric|param(?:eter)?|variable|property|phenomenon|observation|pollutant|analyte|substance)(?:name|type)?$/,
 	/^(?:sensor|reading|value|signal|channel)?(?:name|label)$/,
 	/^(?:sensor|reading|value|signal|channel|data)?(?:type|kind)$|^typ$/,
 ];
+
+/** Names of a field that always holds a measured substance. */
+const SUBSTANCE = /^(?:pollutant|analyte|substance)/;
+
+/** The gases that air monitors report. */
+const GAS = /^(?:co|no[2x]?|so2|o3|ozone|nh3|h2s|ch4|hcho)$/i;
 
 /** A name or a label often belongs to a device, as in `Wind turbine`. */
 const DEVICE_LABEL = /name$|label$/;
@@ -37,7 +43,10 @@ export function namedQuantity(record: JsonRecord, isNumbered: boolean): NamedQua
 	);
 	if (texts.length === 0 && !isNumbered) return undefined;
 	const titled = QUANTITY_NAMES.flatMap((names) => texts.filter((key) => names.test(plainName(key))));
-	const namesQuantity = (key: string): boolean => isQuantity(String(record[key]));
+	const namesQuantity = (key: string): boolean =>
+		isQuantity(String(record[key])) ||
+		(titled.includes(key) && GAS.test(String(record[key]))) ||
+		SUBSTANCE.test(plainName(key));
 	const isTyped = titled.some((key) => namesQuantity(key) && !DEVICE_LABEL.test(plainName(key)));
 	const valueKey = keys.find(isValueKey) ?? (isNumbered || isTyped ? onlyNumber(record) : undefined);
 	if (valueKey === undefined && !(isTyped && (isNumbered || !keys.some(isQuantity)))) return undefined;
@@ -62,6 +71,27 @@ function onlyNumber(record: JsonRecord): string | undefined {
 		return isNumeric(record[key]) && !isTime && roleOf(key, 0) !== "envelope";
 	});
 	return numbers.length === 1 && !isQuantity(numbers[0]!) ? numbers[0] : undefined;
+}
+
+/** Moves the name and unit out of an object that describes a record's quantity, such as `parameter: {name, units}`. */
+export function withPlainName(record: JsonRecord): JsonRecord {
+	for (const key in record) {
+		const described = record[key];
+		if (!isRecord(described) || !QUANTITY_NAMES[0]!.test(plainName(key))) continue;
+		const nameKey = ["name", "code", "label"].find((each) => isName(described[each]));
+		// With its own value, the object is the reading.
+		if (nameKey === undefined || Object.keys(described).some(isValueKey)) continue;
+		const { [nameKey]: name, unit, units, ...rest } = described;
+		const { [key]: _described, ...others } = record;
+		const stated = unit ?? units;
+		return {
+			...(stated !== undefined && { unit: stated }),
+			...others,
+			quantityName: name,
+			...(Object.keys(rest).length > 0 && { [key]: rest }),
+		};
+	}
+	return record;
 }
 
 /** Returns a record with its value under the key `value`, which adds nothing to the signal's name. */

@@ -6,7 +6,7 @@ import { isSecret } from "../recipe/names.ts";
 import { suggest } from "../recipe/suggest.ts";
 import { Flattener, type Scope } from "./flatten.ts";
 import { checkRows, unreadable } from "./payload-limits.ts";
-import { namedQuantity, withPlainValue } from "./quantity-names.ts";
+import { namedQuantity, withPlainName, withPlainValue } from "./quantity-names.ts";
 import type { Readings, SensorReadings } from "./readings.ts";
 import { deviceKeys, isId, labelKeys, labelsOf, senderKeys, signalKey } from "./record-labels.ts";
 import { findTime, readDateOrLocal } from "./record-time.ts";
@@ -216,14 +216,16 @@ export class JsonReader {
 			}
 			const before = sensor.readings.length;
 			const labels = labelsFor(row);
-			const quantity = place === "row" && rules.namedRecords ? namedQuantity(row, false) : undefined;
+			const mayBeNamed = place === "row" && rules.namedRecords;
+			const plain = mayBeNamed ? withPlainName(row) : row;
+			const quantity = mayBeNamed ? namedQuantity(plain, false) : undefined;
 			if (
 				quantity !== undefined &&
 				signalKey(row, rules) === undefined &&
 				!quantity.nameKeys.some((key) => keys.includes(key))
 			) {
 				const named = [...new Set([...labels, ...quantity.nameKeys])];
-				this.#flattener.record(withPlainValue(row, quantity), scope, { place, labels: named, used: keys });
+				this.#flattener.record(withPlainValue(plain, quantity), scope, { place, labels: named, used: keys });
 				continue;
 			}
 			this.#flattener.record(row, scope, { place, labels, used: keys });

@@ -63,6 +63,18 @@ describe("records that name their quantity", () => {
 		]);
 	});
 
+	it.each([
+		(name, value) => ({ parameter: { name }, value }),
+		(name, value) => ({ parameter: { name, units: "ppb" }, value }),
+		(pollutant, concentration) => ({ pollutant, concentration }),
+		(type, concentration) => ({ type, concentration }),
+	])("keep the signals of pollutants, also at the top level: %#", async (record) => {
+		const [dust, gas] = [record("pm10", 20), record("no2", 50)];
+		const lists = [[dust, gas], [gas, dust], [gas]];
+		expect(await posted(lists)).toEqual(["pm10 20,20", "no2 50,50,50"]);
+		expect(await posted(lists.map((m) => ({ m })))).toEqual(["m_pm10 20,20", "m_no2 50,50,50"]);
+	});
+
 	const reading = (type, measurementValue, rest = {}) => ({ type, measurementValue, ...rest });
 
 	it("are numbered if a name repeats", async () => {
