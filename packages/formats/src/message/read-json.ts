@@ -3,7 +3,9 @@ import { recipeSchema } from "@sensocto/protocol/schemas";
 import { type AppliedRow, apply, choosesRows } from "../recipe/apply.ts";
 import { type Vendor, vendorOf } from "../recipe/apply-vendor.ts";
 import { isSecret } from "../recipe/names.ts";
+import type { Recipe } from "../recipe/recipe.ts";
 import { suggest } from "../recipe/suggest.ts";
+import { findVaryingTime } from "../time/record-times.ts";
 import { Flattener, type Scope } from "./flatten.ts";
 import { checkRows, unreadable } from "./payload-limits.ts";
 import { namedQuantity, withPlainName, withPlainValue } from "./quantity-names.ts";
@@ -93,7 +95,7 @@ export class JsonReader {
 		const place = Array.isArray(document) ? "row" : "message";
 		const listed = (value: unknown): unknown[] =>
 			Array.isArray(value) ? value.filter((row) => row !== undefined) : [value];
-		if (this.#sensor.isNew) this.#suggest(document, place);
+		if (this.#sensor.isNew) this.#suggest(document, place, isTable);
 		if (!choosesRows(this.#sensor.recipe)) return this.#records(listed(document), place, isTable);
 		const { rest, rows } = this.#apply(document);
 		this.#applied(rows, place, isTable);
@@ -101,7 +103,7 @@ export class JsonReader {
 	}
 
 	/** Completes the recipe of a new sensor from its first message, unless a vendor's recipe describes the message. */
-	#suggest(document: unknown, place: Place): void {
+	#suggest(document: unknown, place: Place, isTable: boolean): void {
 		const sensor = this.#sensor;
 		const { arrived, isGuessed } = this.#message;
 		const first: unknown = Array.isArray(document) ? document[0] : document;
@@ -112,7 +114,10 @@ export class JsonReader {
 		const { time } = findTime(first, arrived, place);
 		// A date without separators, such as 20270115050000, is centuries away as a Unix time.
 		const hasTime = typeof time === "number" ? time < 2 * arrived : time !== undefined;
-		const recipe = { ...sensor.recipe, ...suggest({ arrived, document, hasTime }) };
+		const varying =
+			isTable && sensor.rules.varyingTimes ? this.#varyingTime(document as JsonRecord[]) : undefined;
+		const suggested = suggest({ arrived, document, hasTime: hasTime || varying !== undefined });
+		const recipe = { ...sensor.recipe, ...suggested, ...(varying && { time: varying }) };
 		// JSON escapes the characters that the database cannot store.
 		if (
 			choosesRows(recipe) &&
@@ -120,6 +125,21 @@ export class JsonReader {
 			!JSON.stringify(recipe).includes("\\u")
 		)
 			sensor.recipe = recipe;
+	}
+
+	/** Returns the time of a table whose conventional time column is constant. */
+	#varyingTime(rows: readonly JsonRecord[]): Recipe["time"] {
+		const { arrived } = this.#message;
+		const { time: first } = findTime(rows[0]!, arrived, "row");
+		if (first === undefined || rows.some((row) => findTime(row, arrived, "row").time !== first))
+			return undefined;
+		const time = findVaryingTime(rows, arrived);
+		if (rows.length === 1 || time === undefined) return undefined;
+		const unit = time.format === "elapsed" ? ` in ${time.unit}` : "";
+		this.#message.note(
+			`The first time column is constant, so ${time.fields!.join(" and ")} was read as the time${unit}.`,
+		);
+		return time;
 	}
 
 	#apply(document: unknown): ReturnType<typeof apply> {

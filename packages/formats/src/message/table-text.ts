@@ -1,5 +1,5 @@
 import { type JsonRecord, LIMITS, readNumberText, readState, readTimestamp } from "@sensocto/protocol";
-import { isTimeName } from "../recipe/names.ts";
+import { isTimeName, roleOf } from "../recipe/names.ts";
 import type { Recipe } from "../recipe/recipe.ts";
 import { CURRENT, RULES, type Rules } from "../recipe/rules.ts";
 import { Reading } from "../recording.ts";
@@ -77,7 +77,11 @@ function suggestedTable(text: string, delimiter: string | undefined, rules: Rule
 		// A time's unit is part of its notation.
 		const columns = names.map((name, at) => ({ name, unit: isTimeName(name) ? null : units[at] }));
 		const rows = readCells(body.map((line) => tidy(line, separator)).join("\n"), separator);
-		return tableOf(columns, rules.repeatedHeaders ? rows.filter((row) => !repeatedBy(row, titleRows)) : rows);
+		return tableOf(
+			columns,
+			rules.repeatedHeaders ? rows.filter((row) => !repeatedBy(row, titleRows)) : rows,
+			rules,
+		);
 	} catch (error) {
 		if (isUnreadable(error)) return undefined;
 		throw error;
@@ -122,7 +126,7 @@ function plainTable(
 	});
 	const isHeader = (cells: readonly string[]): boolean => names.every((name, at) => cells[at] === name);
 	const data = rules.repeatedHeaders ? rows.filter((cells) => !isHeader(cells)) : rows;
-	return { ...tableOf(columns, data), ...(header > 0 && { hasTitle: true }) };
+	return { ...tableOf(columns, data, rules), ...(header > 0 && { hasTitle: true }) };
 }
 
 /** Returns the index of the header. Rows above it are titles, which a spreadsheet pads with separators. */
@@ -142,10 +146,20 @@ function headerIndex(rows: readonly string[][], { titledTables }: Rules): number
 const isLong = (cells: readonly string[], header: readonly unknown[]): boolean =>
 	cells.slice(header.length).some((cell) => cell !== "");
 
-const tableOf = (columns: readonly Column[], rows: readonly string[][]): Table => ({
-	rows: rows.map((cells) => recordOf(columns, cells)),
-	longRow: rows.findIndex((cells) => isLong(cells, columns)) + 1 || undefined,
-});
+function tableOf(stated: readonly Column[], rows: readonly string[][], rules: Rules): Table {
+	const columns = rules.statedDegrees ? stated.map(withoutDegrees) : stated;
+	return {
+		rows: rows.map((cells) => recordOf(columns, cells)),
+		longRow: rows.findIndex((cells) => isLong(cells, columns)) + 1 || undefined,
+	};
+}
+
+/** Only plain numbers form a position, and these are in degrees. */
+function withoutDegrees(column: Column): Column {
+	const role = roleOf(column.name, 0);
+	const isInDegrees = /^(?:°|deg(?:rees?)?)(?:[ _]?(?:n|north|e|east))?$/i.test(column.unit ?? "");
+	return isInDegrees && (role === "latitude" || role === "longitude") ? { name: column.name } : column;
+}
 
 function recordOf(columns: readonly Column[], cells: readonly string[]): JsonRecord {
 	const entries: [string, unknown][] = [];

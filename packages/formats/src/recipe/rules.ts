@@ -46,6 +46,10 @@ const SINCE = {
 	recordedUnits: "1.7",
 	/** A table's columns with the same name are numbered, and a header as wide as the table can be a title. */
 	titledTables: "1.7",
+	/** A constant column is not the time of a table whose rows would then overwrite each other. */
+	varyingTimes: "1.7",
+	/** The coordinates of a table form a position even if their unit is stated. */
+	statedDegrees: "1.7",
 } as const satisfies Record<string, Release>;
 
 /**

@@ -41,6 +41,37 @@ describe("a posted table", () => {
 		expect(device.signals.map(([, , , unit]) => unit)).toEqual([null, null]);
 	});
 
+	async function steps(header: string, row: (at: number) => string, device = new TestDevice()) {
+		await device.send("/a", [header, ...[0, 1, 2, 3].map(row)].join("\n"));
+		const times = device.signals.find(([, id]) => id === "temp")[5];
+		return times.map((time) => time - times[0]);
+	}
+
+	it("does not take a constant column as its time, except in a sensor of an earlier release", async () => {
+		const logged = (at) => `2027-01-01 00:00:00,2027-01-03 10:0${at}:00,20`;
+		expect(await steps("timestamp,logged,temp", logged)).toEqual([0, 60_000, 120_000, 180_000]);
+		expect(await steps("timestamp,logged,temp", logged, new TestDevice(OLD))).toEqual([0, 0, 0, 0]);
+		const elapsed = (at) => `2027-01-03 10:00:00,${(at / 2).toFixed(1)},20`;
+		expect(await steps("start_time,t,temp", elapsed)).toEqual([0, 500, 1_000, 1_500]);
+	});
+
+	it("keeps the common time of rows that describe different things", async () => {
+		const row = (at) => `2027-01-03 12:00:00,2027-01-03 10:0${at}:00,shelf ${at},20`;
+		expect(await steps("timestamp,logged,place,temp", row)).toEqual([0, 0, 0, 0]);
+	});
+
+	it.each(["time,lat,lon,altitude\n,deg,deg,ft", "time,lat [°],lon [°],altitude [ft]"])(
+		"has a position below %j",
+		async (header) => {
+			const device = new TestDevice();
+			await device.send("/a", `${header}\n2027-01-03T10:00:00Z,47,8,1000\n2027-01-03T10:01:00Z,47,8,1000`);
+			expect(device.signals.map(([, id, , , [first]]) => [id, first])).toEqual([
+				["position", expect.objectContaining({ latitude: 47, longitude: 8 })],
+				["altitude", 304.8],
+			]);
+		},
+	);
+
 	it("is not confused with a form whose value has several lines", async () => {
 		expect(await posted(["note=a\nb\nc"])).toEqual(["note a\nb\nc"]);
 	});
