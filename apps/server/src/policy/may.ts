@@ -37,7 +37,6 @@ import {
 	type RoomResource,
 	roleIn,
 } from "./rooms.ts";
-import { isInAudience, termsOf } from "./sharing.ts";
 
 /**
  * An action to authorise: view a resource, send data to it, modify it, or a room-specific action.
@@ -203,18 +202,6 @@ export function reachOfNote(author: Identity, sensor: SensorResource): readonly 
 export function readsAnnotatedTime(who: Identity, sensor: SensorResource, times: NoteTimes): boolean {
 	const reader = readerOf(who);
 	return may(who, "see past", sensor) && (reader === null || readsTimes(reader, sensor, times));
-}
-
-/** Whether a caller is a room's host, or is in its live audience and sees all of its sensors. */
-export function seesSignalsOf(
-	who: Identity,
-	room: RoomResource,
-	sensors: readonly SensorResource[],
-): boolean {
-	if (may(who, "change", room)) return true;
-	const person = personOf(who);
-	if (person === null || !isInAudience(person, termsOf(room).live, room)) return false;
-	return sensors.every((sensor) => may(who, "see", sensor));
 }
 
 /** Whether a caller may remove a member from a room. The owner can never be removed. */

@@ -91,6 +91,27 @@ describe("an annotation of a whole room", () => {
 		await next.ok("DELETE", paths[0]);
 		await owner.ok("DELETE", paths[1]);
 	});
+
+	it("does not enter by its time, or because the sensor is shared again", async () => {
+		const atThatTime = { at: Date.now(), sensor_id: null };
+		await write(member, "seen", atThatTime, first);
+		await withdraw(first);
+		for (const author of [host, member]) await write(author, "backdated", atThatTime, first);
+		expect(await texts(owner)).toEqual(["seen"]);
+		await member.ok("POST", `${first.path}/leave`);
+		await share(first);
+		expect(await texts(owner)).toEqual(["seen"]);
+	});
+
+	it("of version 1.6 stays after a withdrawal", async () => {
+		await mark(host, "old", first);
+		await queryDatabase(
+			server.dataDir,
+			"delete from annotation_sensors; update room_annotations set has_sensor_list = false",
+		);
+		await withdraw(first);
+		expect(await texts(owner)).toEqual(["old"]);
+	});
 });
 
 it("keeps out what a member who cannot see the sensor writes into the room's document", async () => {

@@ -63,6 +63,7 @@ export const ERASURE_RULES = {
 			set source_ids = array(select case when id = any($1) then '' else id end from unnest(source_ids) id)
 			where source_ids && $1`,
 		"room_marked_sensors.sensor_id": DELETE,
+		"annotation_sensors.sensor_id": DELETE,
 		"room_annotations.sensor_id": DELETE,
 		"removals.sensor_id": "update removals set purge_at = 'epoch' where sensor_id = any($1)",
 		// An entry with original values remains until `purgeOriginals` has deleted them.

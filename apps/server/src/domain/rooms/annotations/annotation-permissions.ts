@@ -1,7 +1,7 @@
 import { createHmac } from "node:crypto";
 import { type Annotation, LOBBY_ROOM_ID } from "@sensocto/protocol";
 import { actorOf, type Identity, isGuestId, UNRESTRICTED } from "../../../policy/identity.ts";
-import { may, mayEditNote, reachOfNote, readsAnnotatedTime, seesSignalsOf } from "../../../policy/may.ts";
+import { may, mayEditNote, reachOfNote, readsAnnotatedTime } from "../../../policy/may.ts";
 import type { NoteResource, NoteTimes } from "../../../policy/resources.ts";
 import type { AnnotationRights } from "../../../storage/documents/document-guard.ts";
 import type { Ownership } from "../../sensor-index/ownership.ts";
@@ -43,13 +43,12 @@ export class AnnotationPermissions {
 		return reachOfNote(this.#authorOf(author.id), this.#context.ownership.resource(sensor_id));
 	}
 
-	/** Whether an annotation's author cannot see its sensor now or, if it has none, the room's sensors. */
-	isByOutsider(roomId: string, { author, sensor_id }: NoteAccess): boolean {
+	/** Returns the ids of the sensors that an annotation refers to, and that its author may read now. */
+	sensorsSeen(roomId: string, { author, sensor_id }: NoteAccess): string[] {
 		const { ownership, store } = this.#context;
 		const who = this.#authorOf(author.id);
-		if (sensor_id !== null) return !may(who, "see past", ownership.resource(sensor_id));
-		const sensors = Array.from(store.find(roomId)?.sensors.keys() ?? [], (id) => ownership.resource(id));
-		return !seesSignalsOf(who, store.resource(roomId), sensors);
+		const ids = sensor_id === null ? [...(store.find(roomId)?.sensors.keys() ?? [])] : [sensor_id];
+		return ids.filter((id) => may(who, "see past", ownership.resource(id)));
 	}
 
 	/** Whether an annotation's author may read a sensor at its time. The caller may have more access than their role gives. */

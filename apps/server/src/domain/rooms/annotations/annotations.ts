@@ -30,6 +30,7 @@ import {
 	presentAnnotations,
 	viewOf,
 } from "./annotation-rows.ts";
+import { SAW_ANY_SENSOR, sawSensor, storeSensorsSeen } from "./annotation-sensors.ts";
 
 /** The fields of an {@link Annotation} that the client supplies. */
 export type NewAnnotation = Pick<Annotation, "type" | "at" | "sensor_id" | "data" | "audience">;
@@ -177,10 +178,10 @@ export class Annotations {
 	}
 
 	async #rowsOfSensor(who: Identity, sensorId: string, { from, to }: TimeRange): Promise<OwnedRow[]> {
+		const sensor = this.#ownership.resource(sensorId);
 		// A sensor that is computed for a room is not in any room's sensor list, but is shared with that room.
-		const shares = new Map(
-			Array.from(this.#ownership.resource(sensorId).rooms, ([{ id }, each]) => [id, each]),
-		);
+		const shares = new Map(Array.from(sensor.rooms, ([{ id }, each]) => [id, each]));
+		const isComputed = (sensor.inputs ?? sensor.sources) !== undefined;
 		const present = [...this.#rooms.with(sensorId).map(({ id }) => id), ...shares.keys()];
 		const earlier = await this.#kysely
 			.selectFrom("room_marked_sensors")
@@ -193,7 +194,7 @@ export class Annotations {
 		};
 		const rows = await presentAnnotations(this.#kysely)
 			.selectAll()
-			.select(PERSON_ID)
+			.select([PERSON_ID, (isComputed ? SAW_ANY_SENSOR : sawSensor(sensorId)).as("was_seen")])
 			.where((is) =>
 				is.or([
 					...present.filter(isSeen).map((id) => is("room_id", "=", id)),
@@ -218,8 +219,8 @@ export class Annotations {
 				({ first_at, last_at, room_id }) => room_id === roomId && first_at <= at && at <= last_at,
 			);
 		};
-		const isByInsider = (row: AnnotationRow): boolean =>
-			!row.is_by_outsider && (row.sensor_id !== null || wasShared(row));
+		const isByInsider = (row: AnnotationRow & { readonly was_seen: boolean }): boolean =>
+			row.has_sensor_list ? row.was_seen : row.sensor_id !== null || wasShared(row);
 		return this.#visible(who, rows).filter(
 			(row) => isByInsider(row) || this.#permissions.authorReads(who, row.room_id, sensorId, accessOf(row)),
 		);
@@ -231,7 +232,7 @@ export class Annotations {
 		return withMembership(viewOf(row), (id) => room === undefined || room.isLobby || room.members.has(id));
 	}
 
-	#visible(who: Identity, rows: readonly OwnedRow[]): OwnedRow[] {
+	#visible<Row extends OwnedRow>(who: Identity, rows: readonly Row[]): Row[] {
 		return rows.filter((row) => this.#permissions.allows(who, "see", row.room_id, accessOf(row)));
 	}
 
@@ -268,7 +269,7 @@ export class Annotations {
 		if (audience === undefined) this.#rooms.find(roomId)?.require("editing");
 		if (belongsInDocument(annotation))
 			await this.#document(roomId, { kind: "put annotations", annotations: [annotation] });
-		await this.#write(roomId, annotation, this.#permissions.isByOutsider(roomId, annotation));
+		await this.#write(roomId, annotation, this.#permissions.sensorsSeen(roomId, annotation));
 		return annotation;
 	}
 
@@ -442,12 +443,11 @@ export class Annotations {
 		const known = { id, type, at, data, sensor_id, author: { id: author.id, name: author.name }, created_at };
 		// A peer can write under any id but a member's.
 		const isMember = this.#rooms.find(roomId)?.members.has(author.id) === true;
-		return await this.#write(roomId, known, !isMember || this.#permissions.isByOutsider(roomId, known));
+		return await this.#write(roomId, known, isMember ? this.#permissions.sensorsSeen(roomId, known) : []);
 	}
 
 	/** Returns false if the id belongs to a private annotation, or to another author's annotation about a sensor. */
-	async #write(roomId: string, annotation: Annotation, isByOutsider: boolean): Promise<boolean> {
-		const { kysely } = this.#database.get();
+	async #write(roomId: string, annotation: Annotation, sensorsSeen: readonly string[]): Promise<boolean> {
 		const { at, audience = "room", author, created_at, data, id, sensor_id, type } = annotation;
 		const values = {
 			room_id: roomId,
@@ -460,26 +460,36 @@ export class Annotations {
 			created_at: new Date(created_at),
 			shared_in: this.#permissions.reachOf(roomId, annotation),
 		};
-		// A corrected name does not make the author, who may have lost access since, write the annotation again.
-		const isByOutsiderAfterUpdate = sql<boolean>`case
-			when (room_annotations.at, room_annotations.data, room_annotations.sensor_id)
-				is not distinct from (excluded.at, excluded.data, excluded.sensor_id)
-			then room_annotations.is_by_outsider else excluded.is_by_outsider end`;
 		await this.#recordSensors(roomId, values.at);
-		const written = await kysely
-			.insertInto("room_annotations")
-			.values({ id, audience, ...values, is_by_outsider: isByOutsider })
-			.onConflict((conflict) =>
-				conflict
-					.columns(["room_id", "id"])
-					.doUpdateSet({ ...values, is_by_outsider: isByOutsiderAfterUpdate })
-					.where("room_annotations.audience", "=", "room")
-					.where((is) =>
-						is("room_annotations.sensor_id", "is", null).or("room_annotations.author_id", "=", author.id),
-					),
-			)
-			.returningAll()
-			.executeTakeFirst();
+		const written = await this.#kysely.transaction().execute(async (transaction) => {
+			// A corrected name does not make the author, who may have lost access since, write the annotation again.
+			const unchanged = await transaction
+				.selectFrom("room_annotations")
+				.select("has_sensor_list")
+				.where("room_id", "=", roomId)
+				.where("id", "=", id)
+				.where(
+					sql<boolean>`(at, data, sensor_id) is not distinct from (${values.at}::timestamptz, ${values.data}::jsonb, ${sensor_id}::text)`,
+				)
+				.executeTakeFirst();
+			const columns = { ...values, has_sensor_list: unchanged?.has_sensor_list ?? true };
+			const row = await transaction
+				.insertInto("room_annotations")
+				.values({ id, audience, ...columns })
+				.onConflict((conflict) =>
+					conflict
+						.columns(["room_id", "id"])
+						.doUpdateSet(columns)
+						.where("room_annotations.audience", "=", "room")
+						.where((is) =>
+							is("room_annotations.sensor_id", "is", null).or("room_annotations.author_id", "=", author.id),
+						),
+				)
+				.returningAll()
+				.executeTakeFirst();
+			if (row !== undefined && unchanged === undefined) await storeSensorsSeen(transaction, row, sensorsSeen);
+			return row;
+		});
 		if (written === undefined) return false;
 		this.#emit("added", written);
 		return true;

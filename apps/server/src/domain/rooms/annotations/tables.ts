@@ -3,6 +3,7 @@ import type { ColumnType, Generated } from "kysely";
 declare module "../../../infrastructure/database/schema.ts" {
 	interface Schema {
 		room_annotations: RoomAnnotationsTable;
+		annotation_sensors: AnnotationSensorsTable;
 		removed_annotations: RemovedAnnotationsTable;
 		room_marked_sensors: RoomMarkedSensorsTable;
 	}
@@ -22,10 +23,18 @@ export interface RoomAnnotationsTable {
 	audience: Generated<"room" | "hosts" | "author">;
 	/** For a note about a sensor in the lobby, the ids of the rooms that it reaches. Version 1.6 does not set it. */
 	shared_in: readonly string[] | null;
-	/** Whether the author wrote it without seeing its sensor or, if it has none, the room's sensors. */
-	is_by_outsider: Generated<boolean>;
+	/** Whether `annotation_sensors` lists the sensors that its author saw. Version 1.6 does not record them. */
+	has_sensor_list: Generated<boolean>;
 	/** The deletion of its sensor, while that can be undone. */
 	removal_id: string | null;
+}
+
+/** A sensor that an annotation's author saw when writing, or whose owner has removed the annotation from its notes. */
+export interface AnnotationSensorsTable {
+	room_id: string;
+	annotation_id: string;
+	sensor_id: string;
+	is_removed: Generated<boolean>;
 }
 
 /** The id of a deleted shared annotation. */

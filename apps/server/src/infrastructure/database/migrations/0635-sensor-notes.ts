@@ -2,7 +2,7 @@ import { type Kysely, sql } from "kysely";
 import type { Migration } from "kysely/migration";
 
 /**
- * Stores which rooms a note about a sensor reaches, whether an annotation's author could see the sensors, and the
+ * Stores which rooms a note about a sensor reaches, which sensors an annotation's author could see, and the
  * deletion that hides a note.
  *
  * An existing shared note in the lobby is limited to its author's rooms that have had the sensor. The owner's notes, and
@@ -13,8 +13,17 @@ export const sensorNotesMigration: Migration = {
 		await sql`
 			alter table room_annotations
 				add column shared_in uuid[],
-				add column is_by_outsider boolean not null default false,
+				add column has_sensor_list boolean not null default false,
 				add column removal_id uuid references removals (id) on delete set null;
+			create table annotation_sensors (
+				room_id uuid not null,
+				annotation_id uuid not null,
+				sensor_id text not null,
+				is_removed boolean not null default false,
+				primary key (room_id, annotation_id, sensor_id),
+				foreign key (room_id, annotation_id) references room_annotations (room_id, id) on delete cascade
+			);
+			create index annotation_sensors_sensor_id on annotation_sensors (sensor_id);
 			create index room_annotations_removal_id on room_annotations (removal_id);
 			create index room_annotations_of_whole_room on room_annotations (room_id, at) where sensor_id is null;
 			create index users_guest_ids on users using gin (guest_ids);
