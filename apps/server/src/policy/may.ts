@@ -2,6 +2,7 @@ import { isLiveForAdmins, rangesForAdmins, wasStopped } from "./admins.ts";
 import {
 	clipRanges,
 	coveredBy,
+	type Grant,
 	grantsFor,
 	isIndivisible,
 	isSharedLive,
@@ -184,7 +185,8 @@ export function mayEditNote(who: Identity, personId: string, note: NoteResource)
 
 /**
  * Returns the ids of the rooms that an author's shared note about a sensor reaches from the lobby: those of the author's
- * rooms that show them the sensor. The note of an author who depends on no room reaches {@link ALL_READERS}.
+ * rooms that show them the sensor and let them annotate. The note of an author who depends on no room reaches
+ * {@link ALL_READERS}.
  */
 export function reachOfNote(author: Identity, sensor: SensorResource): readonly string[] {
 	if (!may(author, "see past", sensor)) return [];
@@ -192,16 +194,18 @@ export function reachOfNote(author: Identity, sensor: SensorResource): readonly 
 	if (person === null || sensor.visibility === "public" || owns(person, sensor)) return ALL_READERS;
 	const member: Person = { ...person, role: "user" };
 	const roomIds = audiencesOf(sensor)
-		.filter((room) => roleIn(person, room) !== undefined)
+		.filter((room) => (roleIn(person, room) ?? "viewer") !== "viewer")
 		.map(({ id }) => id)
 		.filter((id) => mayWithSensor(member, "see past", sharedOnlyIn(sensor, [id])));
-	return roomIds.length > 0 ? roomIds : ALL_READERS;
+	return roomIds.length === 0 && person.role === "admin" ? ALL_READERS : roomIds;
 }
 
 /** Whether a sensor is shared with a caller for the time that an annotation marks, or in which it was written. */
 export function readsAnnotatedTime(who: Identity, sensor: SensorResource, times: NoteTimes): boolean {
 	const reader = readerOf(who);
-	return may(who, "see past", sensor) && (reader === null || readsTimes(reader, sensor, times));
+	if (!may(who, "see past", sensor)) return false;
+	if (reader === null) return true;
+	return readsTimes(reader, sensor, times, may(who, "see", sensor) ? liveGrantsFor(reader, sensor) : []);
 }
 
 /** Whether a caller may remove a member from a room. The owner can never be removed. */
@@ -408,8 +412,13 @@ function isReachedBy(person: Person, { reach, room }: NoteResource, sensor: Sens
 	return mayWithSensor(person, "see past", shared);
 }
 
-function readsTimes(person: Person, sensor: SensorResource, times: NoteTimes): boolean {
-	const live = mayWithSensor(person, "see", sensor) ? liveGrantsFor(person, sensor) : [];
+/** @param live Grants that count although they give the person no history. */
+function readsTimes(
+	person: Person,
+	sensor: SensorResource,
+	times: NoteTimes,
+	live: readonly Grant[] = [],
+): boolean {
 	const overlaps = ({ from, to }: ReadableRange, offsetMs?: number): boolean => {
 		const ranges = [
 			...rangesFor(person, sensor, offsetMs),

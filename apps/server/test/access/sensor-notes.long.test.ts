@@ -66,6 +66,25 @@ describe("a shared note", () => {
 		expect(await texts(next)).toEqual(["mine"]);
 	});
 
+	it("from the viewer needs access to the history", async () => {
+		await write(host, "host");
+		await write(member, "own");
+		await host.ok("PATCH", first.path, { history_audience: "hosts" });
+		expect([await texts(member), await texts(host)]).toEqual([["own"], ["host", "own"]]);
+	});
+
+	it("reaches no room in which its author may not annotate", async () => {
+		await host.ok("PUT", `${first.path}/members/${member.id}`, { role: "viewer" });
+		await host.ok("PATCH", first.path, { is_public: true });
+		await owner.ok("PATCH", `/api/sensors/${sensor}/rooms/${first.id}`, { agree: true });
+		await write(member, "viewer");
+		await write(next, "visitor");
+		expect([await texts(host), await texts(owner)]).toEqual([[], ["viewer", "visitor"]]);
+		expect(await member.ok("GET", `/api/sensors/${sensor}/notes`)).toMatchObject({
+			reaches_only_owner: true,
+		});
+	});
+
 	it("of version 1.6 reaches only rooms that its author is in", async () => {
 		await write(host, "old");
 		await queryDatabase(server.dataDir, "update room_annotations set shared_in = null");

@@ -55,6 +55,7 @@ export function noteRoutes(app: TypedApp, context: NoteRoutesContext): void {
 			shared_in: reachOfNote(identity, ownership.resource(id))
 				.filter((roomId) => roomId !== LOBBY_ROOM_ID)
 				.flatMap((roomId) => store.find(roomId)?.details.name ?? []),
+			reaches_only_owner: reachOfNote(identity, ownership.resource(id)).length === 0,
 		}),
 	);
 

@@ -387,11 +387,13 @@ export class AccessModel {
 	roomsOfNote(author: string, sensor: string): ModelRoom[] | undefined {
 		const { owner, visibility } = this.sensors.get(sensor)!;
 		if (author === owner || visibility === "public") return undefined;
-		const rooms = this.rooms.filter((room) => room.roles.has(author) && this.#readsIn(author, sensor, room));
-		return rooms.length > 0 ? rooms : undefined;
+		const rooms = this.rooms.filter(
+			(room) => (room.roles.get(author) ?? "viewer") !== "viewer" && this.#readsIn(author, sensor, room),
+		);
+		return rooms.length === 0 && this.isAdmin(author) ? undefined : rooms;
 	}
 
-	/** Whether one room shows a person a step of a sensor, or any step. */
+	/** Whether one room shows a person the history of a sensor's step. Without a step, any step or the live values count. */
 	#readsIn(name: string, sensor: string, room: ModelRoom, step?: number): boolean {
 		const steps = step === undefined ? Array.from({ length: this.step + 1 }, (_, each) => each) : [step];
 		const practice = this.practice.get(sensor);
@@ -400,7 +402,7 @@ export class AccessModel {
 			if (steps.some((each) => practice.steps.has(each) && shared?.steps.has(each))) return true;
 		if (!this.#counts(room, sensor)) return false;
 		const { consent, covered, openedAt = Number.POSITIVE_INFINITY } = room.shares.get(sensor)!;
-		const seesLive = room.reaches(name, "live", consent.live);
+		const seesLive = step === undefined && room.reaches(name, "live", consent.live);
 		return steps.some(
 			(each) => (seesLive && each >= openedAt) || room.reaches(name, "history", covered.get(each)),
 		);

@@ -12,6 +12,7 @@ export const sensorNoteListSchema = z.object({
 	shared_in: z
 		.array(z.string())
 		.describe("Names of the rooms to which the caller's new shared note is limited, if any."),
+	reaches_only_owner: z.boolean().describe("Whether the caller's new shared note reaches no room."),
 });
 
 /** See {@link sensorNoteListSchema}. */

@@ -70,7 +70,13 @@ function save(event: SubmitEvent): Promise<void> {
 				<option value="hosts">Me and the hosts</option>
 			{/if}
 			<option value="room">
-				{isInRoom || rooms !== "" ? "Everyone in the room" : "Everyone who sees the sensor"}
+				{#if isInRoom || rooms !== ""}
+					Everyone in the room
+				{:else if notes.reachesOnlyOwner(sensorId)}
+					Me and the sensor's owner
+				{:else}
+					Everyone who sees the sensor
+				{/if}
 			</option>
 		</select>
 	</label>

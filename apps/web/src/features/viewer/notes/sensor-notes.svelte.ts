@@ -13,7 +13,13 @@ export type { ViewerNote };
 /** Interval at which a visible tab fetches other people's notes and new phases, in ms. */
 const REFRESH_MS = 30_000;
 
-const NONE: SensorNoteList = { annotations: [], phases: [], may_add: false, shared_in: [] };
+const NONE: SensorNoteList = {
+	annotations: [],
+	phases: [],
+	may_add: false,
+	shared_in: [],
+	reaches_only_owner: false,
+};
 
 interface NoteContent {
 	readonly text: string;
@@ -51,6 +57,10 @@ export class SensorNotes {
 	/** Returns the names of the rooms to which the user's new shared note is limited, if any. */
 	sharedIn(sensorId: string): readonly string[] {
 		return this.#lists.get(sensorId)?.shared_in ?? [];
+	}
+
+	reachesOnlyOwner(sensorId: string): boolean {
+		return this.#lists.get(sensorId)?.reaches_only_owner === true;
 	}
 
 	/** Returns the annotation behind a note. A phase has none. */
