@@ -180,7 +180,7 @@ export function mayConsent(who: Identity, sensor: SensorResource, includesPast: 
  */
 export function mayEditNote(who: Identity, personId: string, note: NoteResource): boolean {
 	if (note.sensor === undefined || note.authorId !== personId || isRestricted(who)) return false;
-	return may(who, "see", note) && may(who, "change", note);
+	return may(who, "see", note) && may(who, "take part", note.room);
 }
 
 /**
@@ -394,6 +394,7 @@ function grantedRanges(
 function mayWithNote(person: Person, action: Action, note: NoteResource): boolean {
 	const { audience, authorId, room, sensor } = note;
 	if (action === "change" && sensor !== undefined && mayPerson(person, "change", sensor)) return true;
+	if (action === "see" && readsNoteAsOwner(person, note)) return true;
 	if (!mayInRoom(person, action === "see" ? "see" : "take part", room)) return false;
 	const isAuthor = authorId === person.id;
 	const isHost = mayInRoom(person, "change", room);
@@ -402,6 +403,14 @@ function mayWithNote(person: Person, action: Action, note: NoteResource): boolea
 	if (sensor === undefined) return true;
 	if (isAuthor || owns(person, sensor)) return mayWithSensor(person, "see past", sensor);
 	return isReachedBy(person, note, sensor);
+}
+
+/** A sensor's owner needs no access to a room to read their own notes, or the shared ones while the room has their grants. */
+function readsNoteAsOwner(person: Person, { audience, authorId, room, sensor }: NoteResource): boolean {
+	if (sensor?.owner !== person.id || !readsAll(person, sensor)) return false;
+	if (authorId === person.id) return true;
+	const [, sharing] = [...sensor.rooms].find(([{ id }]) => id === room.id) ?? [];
+	return audience === "room" && sharing?.owner === person.id && sharing.grants.length > 0;
 }
 
 /** A note about a sensor reaches only the people who read the sensor through the rooms for which it was written. */

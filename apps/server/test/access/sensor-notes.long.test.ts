@@ -162,6 +162,23 @@ describe("the sensor's owner", () => {
 		expect(await stored()).toBe(0);
 	});
 
+	it("reads the shared notes of a room that they have left, until they withdraw", async () => {
+		await write(owner, "own", {}, first);
+		await write(host, "for hosts", { audience: "hosts" }, first);
+		await write(host, "shared", {}, first);
+		await host.ok("DELETE", `${first.path}/members/${owner.id}`);
+		expect(await texts(owner)).toEqual(["own", "shared"]);
+		await withdraw(first);
+		expect(await notes(owner)).toMatchObject([{ data: { text: "own" }, may_edit: false, may_delete: true }]);
+	});
+
+	it("keeps a note that they wrote during a pause", async () => {
+		await owner.ok("PATCH", `/api/sensors/${sensor}/rooms/${first.id}`, { paused: true });
+		await write(owner, "own", {}, first);
+		await withdraw(first);
+		expect(await texts(owner)).toEqual(["own"]);
+	});
+
 	it("deletes all notes at once", async () => {
 		await write(host, "a", { audience: "author" });
 		await write(member, "b", {}, first);

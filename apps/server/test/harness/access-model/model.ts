@@ -419,7 +419,11 @@ export class AccessModel {
 
 	readsNote(name: string, note: ModelNote): boolean {
 		const { audience, author, isDeleted, room, sensor } = note;
-		if (isDeleted || (room !== "lobby" && !this.seesRoom(name, room))) return false;
+		if (isDeleted) return false;
+		if (room !== "lobby" && !this.seesRoom(name, room)) {
+			if (sensor === undefined || room.isDeleted || this.sensors.get(sensor)!.owner !== name) return false;
+			return this.isActive(name) && (author === name || (audience === "room" && room.shares.has(sensor)));
+		}
 		if (sensor !== undefined && !(this.knows(name, sensor) && this.#isReached(name, sensor, note)))
 			return false;
 		if (audience === "room" || author === name || this.isAdmin(name)) return true;

@@ -159,8 +159,8 @@ export class Annotations {
 	/**
 	 * Returns the annotations about a sensor that overlap the time range, in chronological order.
 	 *
-	 * They come from rooms that the caller can see and that contain the sensor, or contained it when they were added. Only
-	 * authors who may read the sensor, or could when they wrote, contribute.
+	 * Those of a whole room come from rooms that the caller can see and that contain the sensor, or contained it when they
+	 * were added. Only authors who may read the sensor, or could when they wrote, contribute.
 	 */
 	async ofSensor(who: Identity, sensorId: string, range: TimeRange): Promise<Annotation[]> {
 		return (await this.#rowsOfSensor(who, sensorId, range)).map((row) => this.#listed(row));
@@ -196,16 +196,19 @@ export class Annotations {
 			.selectAll()
 			.select([PERSON_ID, (isComputed ? SAW_ANY_SENSOR : sawSensor(sensorId)).as("was_seen")])
 			.where((is) =>
-				is.or([
-					...present.filter(isSeen).map((id) => is("room_id", "=", id)),
-					...earlier
-						.filter(({ room_id }) => isSeen(room_id))
-						.map(({ first_at, last_at, room_id }) =>
-							is("room_id", "=", room_id).and(is.between("at", first_at, last_at)),
-						),
-				]),
+				is("sensor_id", "=", sensorId).or(
+					is("sensor_id", "is", null).and(
+						is.or([
+							...present.filter(isSeen).map((id) => is("room_id", "=", id)),
+							...earlier
+								.filter(({ room_id }) => isSeen(room_id))
+								.map(({ first_at, last_at, room_id }) =>
+									is("room_id", "=", room_id).and(is.between("at", first_at, last_at)),
+								),
+						]),
+					),
+				),
 			)
-			.where((is) => is("sensor_id", "is", null).or("sensor_id", "=", sensorId))
 			.where("at", "<=", new Date(to))
 			.where((is) =>
 				is("at", ">=", new Date(from)).or(sql<boolean>`data -> 'until' >= to_jsonb(${from}::numeric)`),
@@ -221,7 +224,8 @@ export class Annotations {
 		};
 		const isByInsider = (row: AnnotationRow & { readonly was_seen: boolean }): boolean =>
 			row.has_sensor_list ? row.was_seen : row.sensor_id !== null || wasShared(row);
-		return this.#visible(who, rows).filter(
+		const ofExistingRooms = rows.filter(({ room_id }) => this.#rooms.find(room_id) !== undefined);
+		return this.#visible(who, ofExistingRooms).filter(
 			(row) => isByInsider(row) || this.#permissions.authorReads(who, row.room_id, sensorId, accessOf(row)),
 		);
 	}
