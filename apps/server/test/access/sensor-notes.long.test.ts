@@ -179,6 +179,22 @@ describe("the sensor's owner", () => {
 		expect(await texts(owner)).toEqual(["own"]);
 	});
 
+	it("removes annotations of a whole room from the sensor's notes, singly or all at once", async () => {
+		await owner.ok("PATCH", `/api/sensors/${sensor}`, { visibility: "public" });
+		const inLobby = await write(next, "lobby", { sensor_id: null });
+		await write(host, "room", { sensor_id: null }, first);
+		const path = `/api/sensors/${sensor}/notes/${inLobby.split("/").at(-1)}`;
+		expect((await next.send("DELETE", path)).status).toBe(403);
+		expect(await texts(owner)).toEqual(["lobby", "room"]);
+		await owner.ok("DELETE", path);
+		expect(await texts(member)).toEqual(["room"]);
+		expect((await owner.send("DELETE", path)).status).toBe(404);
+		await owner.ok("DELETE", `/api/sensors/${sensor}/notes`);
+		expect([await texts(owner), await texts(host)]).toEqual([[], []]);
+		expect((await host.ok("GET", `${first.path}/annotations`)).annotations).toHaveLength(1);
+		await next.ok("DELETE", inLobby);
+	});
+
 	it("deletes all notes at once", async () => {
 		await write(host, "a", { audience: "author" });
 		await write(member, "b", {}, first);

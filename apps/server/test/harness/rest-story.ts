@@ -216,6 +216,7 @@ async function roomStory(ask: Ask, ann: { token: string; id: string }): Promise<
 	const note = await ask("POST", `${at}/annotations`, { body: { at: 1_000, sensor_id: "there" } });
 	await ask("PATCH", `${at}/annotations/${note.annotation.id}`, { body: { text: "There" } });
 	await ask("GET", "/api/sensors/there/notes");
+	await ask("DELETE", `/api/sensors/there/notes/${note.annotation.id}`);
 	await ask("DELETE", "/api/sensors/there/notes");
 	await ask("GET", `${at}/annotations`);
 	await ask("GET", `${at}/annotated-sensors?at=${annotation.at}`);

@@ -1,5 +1,6 @@
 import { LOBBY_ROOM_ID } from "@sensocto/protocol";
 import { doneSchema, type SensorNoteList, sensorNoteListSchema } from "@sensocto/protocol/schemas";
+import { z } from "zod";
 import type { Me } from "../../accounts/me.ts";
 import type { Sessions } from "../../domain/recordings/sessions/sessions.ts";
 import type { Annotations } from "../../domain/rooms/annotations/annotations.ts";
@@ -11,7 +12,7 @@ import { may, reachOfNote } from "../../policy/may.ts";
 import { sensorParams } from "./sensor-routes.ts";
 
 interface NoteRoutesContext {
-	readonly annotations: Pick<Annotations, "notesOf" | "removeAbout">;
+	readonly annotations: Pick<Annotations, "notesOf" | "removeNote" | "removeNotes">;
 	readonly me: Pick<Me, "view">;
 	readonly ownership: Pick<Ownership, "resource">;
 	readonly sessions: Pick<Sessions, "attendedBy">;
@@ -52,6 +53,7 @@ export function noteRoutes(app: TypedApp, context: NoteRoutesContext): void {
 			may_add:
 				may(identity, "take part", store.resource(LOBBY_ROOM_ID)) &&
 				may(identity, "see", ownership.resource(id)),
+			may_remove: may(identity, "change", ownership.resource(id)),
 			shared_in: reachOfNote(identity, ownership.resource(id))
 				.filter((roomId) => roomId !== LOBBY_ROOM_ID)
 				.flatMap((roomId) => store.find(roomId)?.details.name ?? []),
@@ -65,14 +67,34 @@ export function noteRoutes(app: TypedApp, context: NoteRoutesContext): void {
 			config: { permission: "sensor:change", audit: "delete all notes" },
 			schema: {
 				summary: "Delete all notes about a sensor",
-				description: "Includes other people's private notes, and those in rooms that the caller cannot see.",
+				description:
+					"Includes other people's private notes, and those in rooms that the caller cannot see. Annotations of a whole room leave the sensor's notes and exports, but stay in their rooms.",
 				tags: ["sensors"],
 				params: sensorParams,
 				response: { 200: doneSchema },
 			},
 		},
-		async ({ params: { id } }) => {
-			await annotations.removeAbout(id);
+		async ({ identity, params: { id } }) => {
+			await annotations.removeNotes(identity, id);
+			return { ok: true };
+		},
+	);
+
+	app.delete(
+		"/api/sensors/:id/notes/:annotation",
+		{
+			config: { permission: "sensor:change", audit: "delete an annotation" },
+			schema: {
+				summary: "Delete one of a sensor's notes",
+				description:
+					"An annotation of a whole room leaves the sensor's notes and exports, but stays in its room.",
+				tags: ["sensors"],
+				params: sensorParams.extend({ annotation: z.uuid() }),
+				response: { 200: doneSchema },
+			},
+		},
+		async ({ identity, params: { annotation, id } }) => {
+			await annotations.removeNote(identity, id, annotation);
 			return { ok: true };
 		},
 	);

@@ -127,6 +127,7 @@ export const OTHER_ROUTES: readonly string[] = [
 	"DELETE /api/sensors/:id/offer",
 	"DELETE /api/sensors/:id/rooms/:room",
 	"DELETE /api/sensors/:id/notes",
+	"DELETE /api/sensors/:id/notes/:annotation",
 	"PATCH /api/sensors/:id",
 	"PATCH /api/sensors/:id/attributes/:attribute",
 	"PATCH /api/sensors/:id/rooms/:room",

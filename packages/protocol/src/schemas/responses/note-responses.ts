@@ -9,6 +9,7 @@ export const sensorNoteListSchema = z.object({
 	),
 	phases: z.array(sessionPhaseSchema.pick({ name: true, from: true, to: true })),
 	may_add: z.boolean().describe("Whether the caller may annotate the sensor in the lobby."),
+	may_remove: z.boolean().describe("Whether the caller may remove any annotation from the sensor's notes."),
 	shared_in: z
 		.array(z.string())
 		.describe("Names of the rooms to which the caller's new shared note is limited, if any."),

@@ -15,6 +15,23 @@ export const sawSensor = (sensorId: string) => hasEntry(sql`s.sensor_id = ${sens
 /** Whether an annotation's author saw any of the room's sensors when writing. */
 export const SAW_ANY_SENSOR = hasEntry(sql`not s.is_removed`);
 
+/** Whether a sensor's owner has removed an annotation from the sensor's notes. */
+export const isRemovedFrom = (sensorId: string) => hasEntry(sql`s.sensor_id = ${sensorId} and s.is_removed`);
+
+/** Removes annotations from a sensor's notes. They stay in their rooms. */
+export async function removeFromSensor(
+	kysely: Kysely<Schema>,
+	sensorId: string,
+	keys: readonly Key[],
+): Promise<void> {
+	const [roomIds, ids] = [keys.map(({ room_id }) => room_id), keys.map(({ id }) => id)];
+	await sql`
+		insert into annotation_sensors (room_id, annotation_id, sensor_id, is_removed)
+		select room_id, id, ${sensorId}, true from room_annotations
+		where (room_id, id) in (select * from unnest(${roomIds}::uuid[], ${ids}::uuid[])) for key share
+		on conflict (room_id, annotation_id, sensor_id) do update set is_removed = true`.execute(kysely);
+}
+
 /** Replaces the sensors that an annotation's author saw. An owner's removal remains. */
 export async function storeSensorsSeen(
 	kysely: Kysely<Schema>,

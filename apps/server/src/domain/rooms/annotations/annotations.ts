@@ -14,7 +14,7 @@ import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import { isStorable } from "../../../infrastructure/database/storable-json.ts";
 import { UUID, uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
 import { isActive } from "../../../policy/grants.ts";
-import type { Identity } from "../../../policy/identity.ts";
+import { type Identity, UNRESTRICTED } from "../../../policy/identity.ts";
 import { may, readsBetween } from "../../../policy/may.ts";
 import type { DocumentRegistry } from "../../../storage/documents/document-registry.ts";
 import type { Ownership } from "../../sensor-index/ownership.ts";
@@ -30,7 +30,13 @@ import {
 	presentAnnotations,
 	viewOf,
 } from "./annotation-rows.ts";
-import { SAW_ANY_SENSOR, sawSensor, storeSensorsSeen } from "./annotation-sensors.ts";
+import {
+	isRemovedFrom,
+	removeFromSensor,
+	SAW_ANY_SENSOR,
+	sawSensor,
+	storeSensorsSeen,
+} from "./annotation-sensors.ts";
 
 /** The fields of an {@link Annotation} that the client supplies. */
 export type NewAnnotation = Pick<Annotation, "type" | "at" | "sensor_id" | "data" | "audience">;
@@ -59,6 +65,8 @@ type OwnedRow = AnnotationRow & { readonly person_id: string };
 type Rooms = Pick<RoomStore, "find" | "with">;
 
 type Listener = (roomId: string, event: AnnotationEvent) => void;
+
+const ALL_TIMES: TimeRange = { from: 0, to: LIMITS.timestampMs };
 
 /** Maximum number of annotations per response. The newest are returned. */
 const MAX_RESULTS = 1_000;
@@ -168,7 +176,7 @@ export class Annotations {
 
 	/** Like {@link ofSensor}, for all times, and with what the caller needs to edit and delete them. */
 	async notesOf(who: Identity, personId: string, sensorId: string): Promise<SensorNoteList["annotations"]> {
-		const rows = await this.#rowsOfSensor(who, sensorId, { from: 0, to: LIMITS.timestampMs });
+		const rows = await this.#rowsOfSensor(who, sensorId, ALL_TIMES);
 		return rows.map((row) => ({
 			...this.#listed(row),
 			room_id: row.room_id,
@@ -209,6 +217,7 @@ export class Annotations {
 					),
 				),
 			)
+			.where((is) => is.not(isRemovedFrom(sensorId)))
 			.where("at", "<=", new Date(to))
 			.where((is) =>
 				is("at", ">=", new Date(from)).or(sql<boolean>`data -> 'until' >= to_jsonb(${from}::numeric)`),
@@ -286,8 +295,21 @@ export class Annotations {
 		await this.removeRow(await this.#rowToChange(who, roomId, id, isAllowed));
 	}
 
-	/** Deletes all annotations about a sensor, including private ones, without a permission check. */
-	async removeAbout(sensorId: string): Promise<void> {
+	/**
+	 * Removes one of the notes that the caller sees from a sensor, without a permission check. An annotation of a whole
+	 * room stays in that room.
+	 * @throws SensoctoError `not_in_room`
+	 */
+	async removeNote(who: Identity, sensorId: string, id: string): Promise<void> {
+		const rows = (await this.#rowsOfSensor(who, sensorId, ALL_TIMES)).filter((row) => row.id === id);
+		if (rows.length === 0) throw new SensoctoError("not_in_room", { id });
+		for (const row of rows)
+			if (row.sensor_id === null) await removeFromSensor(this.#kysely, sensorId, [row]);
+			else await this.removeRow(row);
+	}
+
+	/** Like {@link removeNote} for all notes, including those that the caller cannot see. */
+	async removeNotes(who: Identity, sensorId: string): Promise<void> {
 		// A document that an earlier version wrote would restore its annotations.
 		const inDocuments = await this.#kysely
 			.selectFrom("room_annotations as a")
@@ -298,6 +320,9 @@ export class Annotations {
 			.execute();
 		for (const row of inDocuments) await this.removeRow(row);
 		await this.#delete(sql`sensor_id = ${sensorId}`);
+		// Some of the caller's own annotations are listed only for the caller.
+		for (const reader of [UNRESTRICTED, who])
+			await removeFromSensor(this.#kysely, sensorId, await this.#rowsOfSensor(reader, sensorId, ALL_TIMES));
 	}
 
 	/**

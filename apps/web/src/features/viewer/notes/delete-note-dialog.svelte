@@ -10,7 +10,8 @@ import type { SensorNotes, ViewerNote } from "./sensor-notes.svelte.ts";
 const { notes, note }: { notes: SensorNotes; note: ViewerNote } = $props();
 
 const attempt = new Attempt();
-const author = $derived(notes.annotationOf(note)?.author);
+const annotation = $derived(notes.annotationOf(note));
+const author = $derived(annotation?.author);
 </script>
 
 <DialogButton label="Delete note" icon={Trash2} testid="delete-note">
@@ -20,10 +21,14 @@ const author = $derived(notes.annotationOf(note)?.author);
 		<div class="grid gap-3">
 			<h2>Delete note</h2>
 			<p class="wrap-anywhere">{note.text}</p>
-			<p class="wrap-anywhere">
-				{author && authorText(author)}
-				wrote this note. It is deleted for everyone, and cannot be restored.
-			</p>
+			{#if annotation?.sensor_id === null}
+				<p>This annotation stays in its room, but permanently leaves this sensor's notes and exports.</p>
+			{:else}
+				<p class="wrap-anywhere">
+					{author && authorText(author)}
+					wrote this note. It is deleted for everyone, and cannot be restored.
+				</p>
+			{/if}
 			<Problem message={attempt.problem} />
 			<div class="modal-action mt-0">
 				<button type="button" class="btn" onclick={close}>Cancel</button>

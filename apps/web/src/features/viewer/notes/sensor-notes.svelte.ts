@@ -17,6 +17,7 @@ const NONE: SensorNoteList = {
 	annotations: [],
 	phases: [],
 	may_add: false,
+	may_remove: false,
 	shared_in: [],
 	reaches_only_owner: false,
 };
@@ -88,7 +89,9 @@ export class SensorNotes {
 	}
 
 	async remove(note: ViewerNote): Promise<void> {
-		await rest.request(this.#pathOf(note), { method: "DELETE" });
+		const inSensor = `/api/sensors/${encodeURIComponent(note.sensorId)}/notes/${note.id}`;
+		const isOfWholeRoom = this.annotationOf(note)?.sensor_id === null;
+		await rest.request(isOfWholeRoom ? inSensor : this.#pathOf(note), { method: "DELETE" });
 		await this.refresh();
 	}
 

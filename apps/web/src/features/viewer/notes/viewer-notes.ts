@@ -27,13 +27,13 @@ export function viewerNotes(lists: Iterable<readonly [string, SensorNoteList]>):
 			const untilMs = to === null ? null : Date.parse(to);
 			add({ id: phaseId(atMs, name), sensorId, atMs, untilMs, text: name, mayEdit: false, mayDelete: false });
 		}
-	for (const [sensorId, { annotations }] of entries)
+	for (const [sensorId, { annotations, may_remove }] of entries)
 		for (const { at, author, data, id, may_delete, may_edit, sensor_id } of annotations) {
 			const text = data.text || authorText(author);
 			// A session also marks the start of each phase in its room.
 			if (sensor_id === null && notes.has(phaseId(at, text))) continue;
-			// An annotation of a whole room is deleted in that room.
-			const mayDelete = may_delete && sensor_id !== null;
+			// An annotation of a whole room only leaves the sensor's notes.
+			const mayDelete = sensor_id === null ? may_remove : may_delete;
 			add({ id, sensorId, text, atMs: at, untilMs: data.until ?? null, mayEdit: may_edit, mayDelete });
 		}
 	return [...notes.values()].sort((a, b) => a.atMs - b.atMs);
