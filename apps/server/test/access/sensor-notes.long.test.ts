@@ -85,6 +85,15 @@ describe("a shared note", () => {
 		});
 	});
 
+	it("has a guest's name, unless its sensor is public", async () => {
+		const guest = await Caller.guest(server, "Gina");
+		await share(await host.room(owner, guest));
+		await write(guest, "shared");
+		await owner.ok("PATCH", `/api/sensors/${sensor}`, { visibility: "public" });
+		await write(guest, "public");
+		expect((await notes(owner)).map(({ author }) => author.name)).toEqual(["Gina", "Guest"]);
+	});
+
 	it("of version 1.6 reaches only rooms that its author is in", async () => {
 		await write(host, "old");
 		await queryDatabase(server.dataDir, "update room_annotations set shared_in = null");

@@ -4,6 +4,7 @@ import { z } from "zod";
 import type { Me } from "../../accounts/me.ts";
 import type { Annotations } from "../../domain/rooms/annotations/annotations.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
+import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { may } from "../../policy/may.ts";
 import type { AuditLog } from "../../storage/audit/audit-log.ts";
@@ -16,6 +17,7 @@ interface AnnotationRoutesContext {
 	readonly annotations: Annotations;
 	readonly audit: Pick<AuditLog, "record">;
 	readonly me: Me;
+	readonly ownership: Pick<Ownership, "resource">;
 	readonly store: RoomStore;
 	readonly views: Pick<RoomViews, "nameIn" | "sees">;
 }
@@ -51,7 +53,7 @@ const rangeOf = ({ from = 0, to = LIMITS.timestampMs }: z.infer<typeof rangeQuer
 /** Routes for annotations, which appear on the plots of everyone in the room. */
 export async function annotationRoutes(
 	app: TypedApp,
-	{ annotations, audit, me, store, views }: AnnotationRoutesContext,
+	{ annotations, audit, me, ownership, store, views }: AnnotationRoutesContext,
 ): Promise<void> {
 	app.get(
 		"/api/rooms/:id/annotations",
@@ -125,9 +127,12 @@ export async function annotationRoutes(
 			if (note.sensor_id === null && note.data.follows_samples !== undefined)
 				throw new SensoctoError("validation_failed", { received: phrase`follows_samples needs a sensor_id` });
 			const { display_name: name, id } = await me.view(identity);
+			// A guest needs no anonymity in a note that reaches only the people with whom its sensor is shared.
+			const isNamed = note.sensor_id !== null && ownership.resource(note.sensor_id).visibility !== "public";
+			const author = isNamed ? { id, name } : views.nameIn(room, { id, name });
 			reply.code(201);
 			return {
-				annotation: await annotations.add(room.id, views.nameIn(room, { id, name }), {
+				annotation: await annotations.add(room.id, author, {
 					...note,
 					...(audience !== "room" && { audience }),
 				}),

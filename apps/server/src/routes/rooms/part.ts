@@ -61,7 +61,7 @@ export function roomRoutesPart({ clock, config, parts, retries }: Base, server: 
 		},
 		routes: async (app) => {
 			await roomRoutes(app, { audit, guard, me, rows, sharing, store, views, waiting });
-			await annotationRoutes(app, { annotations, audit, me, store, views });
+			await annotationRoutes(app, { annotations, audit, me, ownership, store, views });
 			await app.register((own) =>
 				fileRoutes(own, { files, store, stored: blobs.files, uploads: quotas.uploads }),
 			);
