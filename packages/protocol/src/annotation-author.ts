@@ -29,7 +29,7 @@ export function withMembership<Note extends Pick<Annotation, "author">>(
  * @param translate Translates the mark.
  */
 export function authorLabel(author: Author, translate = (mark: string): string => mark): string {
-	const mark = markOf(author);
+	const mark = authorMark(author);
 	if (mark === undefined) return author.name;
 	// Line breaks, padding and reversed text could separate the name from its mark.
 	const name = author.name.replace(/[\s\p{Cc}\p{Bidi_Control}]+/gu, " ").trim();
@@ -37,7 +37,8 @@ export function authorLabel(author: Author, translate = (mark: string): string =
 	return `${[...name].slice(0, MAX_MARKED_LENGTH).join("")} (${translate(mark)})`;
 }
 
-function markOf({ id, is_external }: Author): string | undefined {
+/** Returns the mark of an author who is a guest, a peer or another non-member. */
+export function authorMark({ id, is_external }: Author): string | undefined {
 	if (id.startsWith(GUEST_ID_PREFIX)) return "guest";
 	if (id.startsWith(PEER_ID_PREFIX)) return "via link";
 	return is_external ? "external" : undefined;

@@ -7,6 +7,7 @@ import MediaPanel from "../../features/rooms/surfaces/media/media-panel.svelte";
 import Object3dPanel from "../../features/rooms/surfaces/object3d/object3d-panel.svelte";
 import PersonRow from "../../features/rooms/workspace/person-row.svelte";
 import { randomUuid } from "../../stores/random-uuid.ts";
+import { authorText } from "../../text/author-text.ts";
 import Problem from "../../ui/problem.svelte";
 import FileRow from "./file-row.svelte";
 import type { PeerSession } from "./peer-session.svelte.ts";
@@ -69,7 +70,8 @@ function annotate(event: SubmitEvent): Promise<void> {
 			<h2>Here now</h2>
 			<ul>
 				{#each status.people as { id, name } (id)}
-					<PersonRow {name} color={seriesStyle(id).token} isSelf={id === status.ownId} />
+					{@const isSelf = id === status.ownId}
+					<PersonRow name={isSelf ? name : authorText({ id, name })} color={seriesStyle(id).token} {isSelf} />
 				{/each}
 			</ul>
 		</section>

@@ -1,12 +1,16 @@
 import type { Annotation, PresentPerson } from "@sensocto/protocol";
 import type { PlotMarker } from "../../../stores/plot-markers.svelte.ts";
+import { markedText } from "../../../text/author-text.ts";
 
 /** Converts an annotation to a plot marker. */
-export const annotationMarker = ({ at, data, id, sensor_id }: Annotation, token: string): PlotMarker => ({
+export const annotationMarker = (
+	{ at, author, data, id, sensor_id }: Annotation,
+	token: string,
+): PlotMarker => ({
 	id,
 	at,
 	until: data.until ?? null,
-	text: data.text ?? "",
+	text: markedText({ author, data }),
 	token,
 	sensorId: sensor_id,
 	isCursor: false,

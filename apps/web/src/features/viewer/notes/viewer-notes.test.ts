@@ -17,3 +17,13 @@ it("lists a phase and a room's annotation once, in time order", () => {
 		{ sensorId: "strap", atMs: 1_000, untilMs: 9_000, text: "Rest", mayEdit: false },
 	]);
 });
+
+it("marks a guest's note, except for its author", () => {
+	const note = { at: 1, data: { text: "Stop" }, sensor_id: "belt", author: { id: "guest_1", name: "Ann" } };
+	const annotations = [
+		{ ...note, id: "a" },
+		{ ...note, id: "b", may_edit: true },
+	];
+	const notes = viewerNotes([["belt", { annotations, phases: [] }]]);
+	expect(notes.map(({ text }) => text)).toEqual(["(guest) Stop", "Stop"]);
+});

@@ -1,5 +1,5 @@
 import type { SensorNoteList } from "@sensocto/protocol/schemas";
-import { authorText } from "../../../text/author-text.ts";
+import { authorText, markedText } from "../../../text/author-text.ts";
 
 /** An annotation or a session's phase. Times are server times in ms. */
 export interface ViewerNote {
@@ -29,7 +29,7 @@ export function viewerNotes(lists: Iterable<readonly [string, SensorNoteList]>):
 		}
 	for (const [sensorId, { annotations, may_remove }] of entries)
 		for (const { at, author, data, id, may_delete, may_edit, sensor_id } of annotations) {
-			const text = data.text || authorText(author);
+			const text = (may_edit ? data.text : markedText({ author, data })) || authorText(author);
 			// A session also marks the start of each phase in its room.
 			if (sensor_id === null && notes.has(phaseId(at, text))) continue;
 			// An annotation of a whole room only leaves the sensor's notes.
