@@ -51,6 +51,7 @@ interface IssuedTicket {
 /** The result of verifying a ticket. */
 interface TicketVerification {
 	readonly valid: boolean;
+	readonly expired: boolean;
 	/** Whether this server issued the ticket. */
 	readonly is_own: boolean;
 	readonly may_join: boolean;

@@ -22,7 +22,7 @@ const join = () =>
 
 {#await answer}
 	<p class="page" role="status">{text === null ? "Joining …" : "Checking the link …"}</p>
-{:then { is_own, may_join, peer_url, ticket, valid }}
+{:then { expired, is_own, may_join, peer_url, ticket, valid }}
 	<EmptyState title={ticket.room_name}>
 		{#if valid && !may_join}
 			This link shares the room's annotations, playlists and 3D scenes with other servers and browsers, but no
@@ -36,8 +36,10 @@ const join = () =>
 		{:else if valid}
 			This room is on another server. You join as a viewer: you can see its annotations, playlists and 3D
 			scenes, but not change them.
-		{:else}
+		{:else if expired}
 			This link has expired. Ask for a new one.
+		{:else}
+			This link has been revoked. Ask for a new one.
 		{/if}
 		<Problem message={joining.problem} />
 		{#snippet actions()}

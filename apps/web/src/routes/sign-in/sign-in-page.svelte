@@ -101,6 +101,12 @@ const useToken = (event: SubmitEvent) => {
 {:else}
 	<AccountForm title="Sign in" action={password === "" && hasMail ? "Email me a link" : "Sign in"} {send}>
 		<SignedOutNotice />
+		{#if back.startsWith("/rooms/join?ticket=")}
+			<p role="status">
+				This link shares a room's annotations, playlists and 3D scenes. Sign in to open it here, or paste it
+				under Rooms on your own Sensocto server.
+			</p>
+		{/if}
 		{#if signInOptions.current.is_exposed}
 			<p role="status" data-testid="exposed-notice">
 				This server was opened through a proxy, so it now requires a sign-in. If it is your server, open the

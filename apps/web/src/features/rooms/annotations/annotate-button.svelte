@@ -96,6 +96,9 @@ const save = (event: SubmitEvent, close: () => void) => {
 					<option value="author">Only me</option>
 				</select>
 			</label>
+			{#if audience === "room" && !sensorId && !live.isLobby}
+				<p>Everyone with a link to the room can read it too.</p>
+			{/if}
 			{#if isWaitingForServer}
 				<p role="status">
 					Private annotations and annotations about a sensor need the server. Your text stays here until the

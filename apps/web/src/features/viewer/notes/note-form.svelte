@@ -81,7 +81,7 @@ function save(event: SubmitEvent): Promise<void> {
 		</select>
 	</label>
 	{#if audience === "room"}
-		{#if isShared || isInRoom}
+		{#if isShared || isInRoom || notes.reachesOnlyOwner(sensorId)}
 			<p>The note is exported with the recording.</p>
 		{:else if rooms !== ""}
 			<p class="wrap-anywhere">
