@@ -120,15 +120,23 @@ describe("an annotation of a whole room", () => {
 		await owner.ok("DELETE", paths[1]);
 	});
 
-	it("does not enter by its time, or because the sensor is shared again", async () => {
+	it("does not enter by its time, or by sharing the sensor again after its author has left", async () => {
 		const atThatTime = { at: Date.now(), sensor_id: null };
 		await write(member, "seen", atThatTime, first);
 		await withdraw(first);
-		for (const author of [host, member]) await write(author, "backdated", atThatTime, first);
+		await write(member, "backdated", atThatTime, first);
 		expect(await texts(owner)).toEqual(["seen"]);
 		await member.ok("POST", `${first.path}/leave`);
 		await share(first);
 		expect(await texts(owner)).toEqual(["seen"]);
+	});
+
+	it("enters a sensor that is added later, if its author then sees it", async () => {
+		const second = await next.room(owner);
+		await mark(next, "member", second);
+		await mark(await Caller.operator(server), "operator", second);
+		await share(second);
+		expect(await texts(owner)).toEqual(["member", "operator"]);
 	});
 
 	it("of version 1.6 stays after a withdrawal", async () => {

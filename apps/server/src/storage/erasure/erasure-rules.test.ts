@@ -72,6 +72,7 @@ const IMPERSONAL: Record<string, string> = {
 	sensor_grants: "owner_id terms grants stops",
 	// The keys of changed rows, for the caches of other nodes. They are deleted after a day.
 	row_changes: "source key",
+	annotation_sensors: "room_id annotation_id",
 	bio_states: "module",
 	blobs: "hash",
 	claims: "name",

@@ -43,15 +43,19 @@ export class AnnotationPermissions {
 		return reachOfNote(this.#authorOf(author.id), this.#context.ownership.resource(sensor_id));
 	}
 
-	/** Returns the ids of the sensors that an annotation refers to, and that its author may read now. */
-	sensorsSeen(roomId: string, { author, sensor_id }: NoteAccess): string[] {
+	/** Returns the ids of the sensors that an annotation refers to, and that its author may read now. Null for all sensors. */
+	sensorsSeen(roomId: string, { author, sensor_id }: NoteAccess): string[] | null {
 		const { ownership, store } = this.#context;
 		const who = this.#authorOf(author.id);
+		if (who === UNRESTRICTED) return null;
 		const ids = sensor_id === null ? [...(store.find(roomId)?.sensors.keys() ?? [])] : [sensor_id];
 		return ids.filter((id) => may(who, "see past", ownership.resource(id)));
 	}
 
-	/** Whether an annotation's author may read a sensor at its time. The caller may have more access than their role gives. */
+	/**
+	 * Whether an annotation's author may read a sensor at its time, or sees it in that room now. The caller may have more
+	 * access than their role gives.
+	 */
 	authorReads(caller: Identity, roomId: string, sensorId: string, note: NoteAccess): boolean {
 		const { ownership, store } = this.#context;
 		const { id } = note.author;
@@ -59,7 +63,9 @@ export class AnnotationPermissions {
 		// A peer can write under any id but a member's. The lobby has no peers.
 		if (!isCaller && roomId !== LOBBY_ROOM_ID && !store.resource(roomId).members.has(id)) return false;
 		const author = isCaller ? caller : this.#authorOf(id);
-		return readsAnnotatedTime(author, ownership.resource(sensorId), this.#timesOf(note));
+		const sensor = ownership.resource(sensorId);
+		if (store.find(roomId)?.sensors.has(sensorId) && may(author, "see", sensor)) return true;
+		return readsAnnotatedTime(author, sensor, this.#timesOf(note));
 	}
 
 	#resource(roomId: string, note: NoteAccess): NoteResource {

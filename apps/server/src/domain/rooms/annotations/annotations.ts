@@ -476,7 +476,11 @@ export class Annotations {
 	}
 
 	/** Returns false if the id belongs to a private annotation, or to another author's annotation about a sensor. */
-	async #write(roomId: string, annotation: Annotation, sensorsSeen: readonly string[]): Promise<boolean> {
+	async #write(
+		roomId: string,
+		annotation: Annotation,
+		sensorsSeen: readonly string[] | null,
+	): Promise<boolean> {
 		const { at, audience = "room", author, created_at, data, id, sensor_id, type } = annotation;
 		const values = {
 			room_id: roomId,
@@ -501,7 +505,7 @@ export class Annotations {
 					sql<boolean>`(at, data, sensor_id) is not distinct from (${values.at}::timestamptz, ${values.data}::jsonb, ${sensor_id}::text)`,
 				)
 				.executeTakeFirst();
-			const columns = { ...values, has_sensor_list: unchanged?.has_sensor_list ?? true };
+			const columns = { ...values, has_sensor_list: unchanged?.has_sensor_list ?? sensorsSeen !== null };
 			const row = await transaction
 				.insertInto("room_annotations")
 				.values({ id, audience, ...columns })
@@ -516,7 +520,8 @@ export class Annotations {
 				)
 				.returningAll()
 				.executeTakeFirst();
-			if (row !== undefined && unchanged === undefined) await storeSensorsSeen(transaction, row, sensorsSeen);
+			if (row !== undefined && unchanged === undefined)
+				await storeSensorsSeen(transaction, row, sensorsSeen ?? []);
 			return row;
 		});
 		if (written === undefined) return false;

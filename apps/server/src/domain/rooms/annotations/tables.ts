@@ -23,7 +23,7 @@ export interface RoomAnnotationsTable {
 	audience: Generated<"room" | "hosts" | "author">;
 	/** For a note about a sensor in the lobby, the ids of the rooms that it reaches. Version 1.6 does not set it. */
 	shared_in: readonly string[] | null;
-	/** Whether `annotation_sensors` lists the sensors that its author saw. Version 1.6 does not record them. */
+	/** Whether `annotation_sensors` lists the sensors that its author saw. False for an operator token, and in version 1.6. */
 	has_sensor_list: Generated<boolean>;
 	/** The deletion of its sensor, while that can be undone. */
 	removal_id: string | null;
