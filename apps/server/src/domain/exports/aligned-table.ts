@@ -74,7 +74,7 @@ async function maxGapMsOf(signal: Signal, { from, to }: TimeRange): Promise<numb
 	const size = { samples: GAP_SAMPLES, isStrict: true };
 	const within = await leadingTimes(await excerptOf(signal, [{ from, to }], size), GAP_SAMPLES);
 	if (within.length >= GAP_SAMPLES) return 1_000 * proposeSampling(within, rateHz).maxGapS;
-	// A short range says too little about a signal that is sent only on change.
+	// A short range has too few intervals of a signal that is sent only on change.
 	const earlier = await excerptOf(signal, [{ from: from - MAX_HOLD_MS, to }], size);
 	return 1_000 * proposeSampling(await leadingTimes(earlier, GAP_SAMPLES), rateHz).maxGapS;
 }

@@ -33,7 +33,7 @@ export class PeerSession implements PlaylistRoom {
 	readonly clock = new RoomClock(async () => (await readHost())!.server_time_ms, Date.now);
 	readonly #worker = new Worker(workerUrl, { type: "module" });
 	readonly #calls = new Map<number, { resolve: (value: never) => void; reject: (error: Error) => void }>();
-	/** What keeps this browser from the relay. Undefined while it is connected, or the cause is not known yet. */
+	/** The cause of a missing connection to the relay. Undefined while connected, or while the cause is unknown. */
 	#obstacle = $state<"host" | "relay">();
 	#isProbing = false;
 	#lastCall = 0;
