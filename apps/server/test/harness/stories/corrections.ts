@@ -44,6 +44,15 @@ export const CORRECTIONS: readonly Correction[] = [
 	},
 	{
 		of: [V1_5, V1_6],
+		reason: "An announcement of an inconvertible unit no longer relabels the stored values.",
+		covers: ({ current, earlier, kind, others, story }) => {
+			const hasFirstUnit = current?.unit === story.steps.find(Boolean)!.unit;
+			const isKeptApart = others.some(({ unit, values }) => unit === earlier.unit && values.size > 0);
+			return kind === "unit" && hasFirstUnit && isKeptApart;
+		},
+	},
+	{
+		of: [V1_5, V1_6],
 		reason: "A percentage below 1 is stored as it was sent, if the device is new or has sent larger ones.",
 		covers: ({ current, earlier, round, story }) => {
 			const { value } = story.steps[round]!;
