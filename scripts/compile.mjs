@@ -11,7 +11,7 @@ import { isExternal } from "./is-external.mjs";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 
-const { dependencies } = JSON.parse(readFileSync(`${ROOT}package.json`, "utf8"));
+const { dependencies, optionalDependencies } = JSON.parse(readFileSync(`${ROOT}package.json`, "utf8"));
 
 /** Fails the build if the output imports a package that is not a declared dependency. */
 function checkImports(files) {
@@ -19,7 +19,8 @@ function checkImports(files) {
 	for (const { dynamicImports = [], fileName, imports = [] } of files) {
 		for (const name of [...imports, ...dynamicImports]) {
 			const owner = name.split("/", name.startsWith("@") ? 2 : 1).join("/");
-			if (names.has(name) || isBuiltin(name) || owner in dependencies) continue;
+			if (names.has(name) || isBuiltin(name) || owner in { ...dependencies, ...optionalDependencies })
+				continue;
 			throw new Error(`${fileName} imports ${owner}: list it in the dependencies of the root's package.json`);
 		}
 	}

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { isOutdated, runtimeOfPackage, runtimesInUse } from "./bundled-runtimes.ts";
 
 const manifest = JSON.parse(readFileSync(new URL("../../../../package.json", import.meta.url), "utf8"));
-const pinned: Record<string, string> = manifest.optionalDependencies;
+const { serialport: _library, ...pinned }: Record<string, string> = manifest.optionalDependencies;
 
 it.each(Object.entries(pinned))("knows when %s %s was published", (name, version) => {
 	expect(runtimeOfPackage(name, version)?.published).toMatch(/^\d{4}-\d\d-\d\d$/);

@@ -29,6 +29,7 @@ const EVENTS = [
 	"update_attributes",
 	"update_connector",
 	"samples_dropped",
+	"recipe",
 	"subscribe",
 	"unsubscribe",
 	"attention",

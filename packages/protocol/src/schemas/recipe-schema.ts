@@ -119,6 +119,7 @@ const columnSchema = z.strictObject({
 		.optional()
 		.describe("The value to store for each text. Case is ignored."),
 	skip: z.boolean().optional(),
+	pattern: field.optional().describe("For a board, the words that identify the number in a printed line."),
 });
 
 /** Describes how a file or a device's messages are read. Each absent part is suggested. */
@@ -139,3 +140,11 @@ export type Recipe = z.infer<typeof recipeSchema>;
 
 /** How one field or column becomes a signal. */
 export type RecipeColumn = z.infer<typeof columnSchema>;
+
+/** The reply to a device's `recipe` event. */
+export interface DeviceRecipe {
+	readonly sensor_id: string;
+	readonly recipe: Recipe;
+	/** By attribute ID: the unit that the device has declared, and the one that readers get. */
+	readonly units: Readonly<Record<string, { readonly stored: string | null; readonly shown: string | null }>>;
+}

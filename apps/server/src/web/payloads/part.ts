@@ -9,6 +9,7 @@ import { type Base, worker } from "../../part.ts";
 import type { HistoryPart } from "../../storage/history/part.ts";
 import { AnnouncementStore } from "./announcement-store.ts";
 import { Announcements } from "./announcements.ts";
+import { recipeExchange } from "./device-recipes.ts";
 import { knownAttributes } from "./known-attributes.ts";
 import { Mappings } from "./mappings.ts";
 import { MessageReader } from "./message-reader.ts";
@@ -61,6 +62,7 @@ export function payloadsPart(
 		changes: repairs.scaleChanges,
 		identityOf: (id) => accounts.roles.identityOf(id),
 	});
+	const exchangeRecipe = recipeExchange({ gate: database.gate, recipes });
 	accounts.onGone((personId) => {
 		mappings.release(personId);
 		unrecognised.remove(personId);
@@ -115,7 +117,7 @@ export function payloadsPart(
 				},
 			},
 		},
-		{ mappings, reader, recent, recipes, scales, unrecognised },
+		{ exchangeRecipe, mappings, reader, recent, recipes, scales, unrecognised },
 	);
 }
 

@@ -1,0 +1,238 @@
+import { applyColumn, type Recipe } from "@sensocto/formats";
+import { findAttributeType, OTHER_NUMBER } from "@sensocto/protocol";
+import { LineReader } from "./lines/line-reader.ts";
+import { type Line, LineSplitter, printable } from "./lines/line-splitter.ts";
+import type { BoardValue, PrintedValue } from "./lines/printed-value.ts";
+import { type BoardProblem, problemOf } from "./problems.ts";
+import { attributeIdOf, BoardColumns } from "./signals/board-columns.ts";
+import { type Occurrence, Recurrence } from "./signals/recurrence.ts";
+import { suggestSignal } from "./signals/suggest-signal.ts";
+import { BoardClock, type Tick } from "./times/board-clock.ts";
+import { SampleTimer } from "./times/sample-timer.ts";
+
+/** A signal that the board has printed, as the recipe describes it. */
+export interface BoardSignal {
+	/** Its key in the recipe's columns. */
+	readonly field: string;
+	readonly attributeId: string;
+	readonly name: string;
+	readonly unit: string | null;
+	readonly type: string;
+	/** Null until it has been measured. */
+	readonly rateHz: number | null;
+	/** Only a `signal` has samples. */
+	readonly role: "signal" | "time" | "ignored";
+}
+
+/** One value of a signal, with its time in ms since 1970. */
+export interface BoardSample {
+	readonly field: string;
+	readonly value: BoardValue;
+	readonly timeMs: number;
+}
+
+/** The results of one step. */
+export interface BoardOutput {
+	/** Every line, without control characters. A message is a line that has added no value to a signal. */
+	readonly lines: { readonly text: string; readonly isMessage: boolean }[];
+	readonly samples: BoardSample[];
+	/** Each problem is reported once, until the input is interrupted. */
+	readonly problems: BoardProblem[];
+	/** Whether a signal was found or corrected. */
+	hasNewSignals: boolean;
+}
+
+/** Options of a {@link BoardReader}. */
+export interface BoardReaderOptions {
+	/** Returns the baud rate of the input, if it has one. It decides how unreadable input is explained. */
+	readonly baudRate?: (() => number | undefined) | undefined;
+}
+
+/** Noise is reported after this time in ms, because some boards print their boot text at another rate. */
+const NOISE_MS = 1_000;
+
+const UNIT_MS = { ns: 1e-6, us: 1e-3, ms: 1, s: 1e3, min: 6e4, h: 3.6e6, d: 8.64e7 } as const;
+
+const emptyOutput = (): BoardOutput => ({ lines: [], samples: [], problems: [], hasNewSignals: false });
+
+/**
+ * Reads the text that a board prints. It has no timers, and the result does not depend on how bytes that arrive together
+ * are divided into chunks.
+ *
+ * @example
+ * const reader = new BoardReader();
+ * port.on("data", (bytes) => show(reader.read(bytes, Date.now())));
+ * setInterval(() => show(reader.advance(Date.now())), 50);
+ */
+export class BoardReader {
+	readonly #options: BoardReaderOptions;
+	readonly #splitter = new LineSplitter();
+	readonly #lines = new LineReader();
+	readonly #recurrence = new Recurrence();
+	readonly #columns = new BoardColumns();
+	readonly #clock = new BoardClock();
+	/** The signals that the board has printed, by field. */
+	readonly #active = new Map<string, { readonly timer: SampleTimer; readonly printed: PrintedValue }>();
+	readonly #reported = new Set<BoardProblem["code"]>();
+	#output = emptyOutput();
+	#tick: Tick | undefined;
+	#noisySinceMs: number | undefined;
+	#sequence = 0;
+	#round = 0;
+	#isFull = false;
+
+	constructor(options: BoardReaderOptions = {}) {
+		this.#options = options;
+	}
+
+	/** The stored recipe, and the columns of the signals that have been found since. */
+	get recipe(): Recipe {
+		return this.#columns.recipe;
+	}
+
+	/** The signals that the board has printed, in their order. */
+	get signals(): BoardSignal[] {
+		return Array.from(this.#active, ([field, { timer }]) => {
+			const column = this.#columns.columnOf(field);
+			return {
+				field,
+				attributeId: attributeIdOf(field),
+				name: printable(column.name ?? field),
+				unit: column.unit ? printable(column.unit) : null,
+				type: findAttributeType(column.type ?? "")?.type ?? OTHER_NUMBER.type,
+				rateHz: timer.rateHz,
+				role: this.#roleOf(field),
+			};
+		});
+	}
+
+	/** Whether the latest input is not text. */
+	get isNoisy(): boolean {
+		return this.#splitter.isNoisy;
+	}
+
+	/** Applies the sensor's recipe to the samples that have not been returned yet. */
+	useRecipe(recipe: Recipe): void {
+		const [before, timeBefore] = [JSON.stringify(this.signals), JSON.stringify(this.#columns.time)];
+		this.#columns.update(recipe);
+		if (JSON.stringify(this.signals) !== before) this.#output.hasNewSignals = true;
+		if (JSON.stringify(this.#columns.time) !== timeBefore) this.#restartClock();
+	}
+
+	/** Reads bytes. {@link advance} returns their samples later. */
+	read(bytes: Uint8Array, arrivalMs: number): BoardOutput {
+		for (const line of this.#splitter.push(bytes)) this.#readLine(line, arrivalMs);
+		this.#noisySinceMs = this.isNoisy ? (this.#noisySinceMs ?? arrivalMs) : undefined;
+		return this.#take();
+	}
+
+	/** Returns the samples whose times are settled. Call it several times per second. */
+	advance(nowMs: number): BoardOutput {
+		if (nowMs - (this.#noisySinceMs ?? nowMs) >= NOISE_MS) this.#reportNoise();
+		this.#release(nowMs, false);
+		return this.#take();
+	}
+
+	/** Returns all remaining samples, because the input has ended or broken off. The next line counts as cut. */
+	interrupt(nowMs: number): BoardOutput {
+		if (this.isNoisy) this.#reportNoise();
+		for (const line of this.#splitter.interrupt()) this.#readLine(line, nowMs);
+		this.#release(nowMs, true);
+		this.#restartClock();
+		this.#noisySinceMs = undefined;
+		this.#reported.clear();
+		return this.#take();
+	}
+
+	#readLine(line: Line, arrivalMs: number): void {
+		if (line.state === "too long") this.#report("long_line");
+		const values = this.#lines.read(line);
+		const fields = values.map((printed) => this.#fieldOf(printed));
+		const counter = values[fields.findIndex((field) => field && this.#roleOf(field) === "time")]?.value;
+		if (typeof counter === "number")
+			this.#tick = this.#clock.read(counter, UNIT_MS[this.#columns.time?.unit ?? "ms"], arrivalMs);
+		let isMessage = true;
+		for (const [at, printed] of values.entries()) {
+			const { captions } = this.#lines;
+			const [sequence, round, tick] = [this.#sequence++, this.#round, this.#tick];
+			const occurrence = { printed, arrivalMs, tick, captions, sequence, round };
+			const field = fields[at];
+			if (field !== undefined) this.#hold(field, occurrence);
+			if (field !== undefined || this.#consider(occurrence)) isMessage = false;
+		}
+		this.#output.lines.push({ text: line.text, isMessage });
+	}
+
+	#fieldOf({ fallbacks, pattern }: PrintedValue): string | undefined {
+		const own = this.#columns.fieldOf(pattern);
+		if (own !== undefined || this.#recurrence.has(pattern)) return own;
+		return fallbacks.map((general) => this.#columns.fieldOf(general)).find(Boolean);
+	}
+
+	/** Keeps a value of an unknown pattern. Returns whether that has become a signal. */
+	#consider(occurrence: Occurrence): boolean {
+		if (this.#isFull) return false;
+		const decision = this.#recurrence.add(occurrence);
+		if (this.#recurrence.hasOverflowed) this.#report("too_many_labels");
+		if (decision === undefined) return false;
+		const others = [
+			...Array.from(this.#active.values(), ({ printed }) => printed),
+			...this.#recurrence.recurring(),
+		];
+		const field = this.#columns.add(decision.pattern, suggestSignal(decision, others));
+		if (field === undefined) {
+			this.#isFull = true;
+			this.#report("too_many_signals");
+			return false;
+		}
+		for (const each of decision.occurrences) this.#hold(field, each);
+		return true;
+	}
+
+	#hold(field: string, { arrivalMs, printed, tick }: Occurrence): void {
+		const signal = this.#active.get(field) ?? { timer: new SampleTimer(), printed };
+		if (!this.#active.has(field)) this.#output.hasNewSignals = true;
+		this.#active.set(field, signal);
+		signal.timer.add(printed.value, arrivalMs, tick);
+		this.#round += 1 / this.#active.size;
+	}
+
+	#release(nowMs: number, isFinal: boolean): void {
+		for (const [field, { timer }] of this.#active) {
+			const samples = timer.release(nowMs, isFinal);
+			if (samples.length === 0 || this.#roleOf(field) !== "signal") continue;
+			if (timer.hasGuessed) this.#report("no_pace");
+			const column = applyColumn(this.#columns.columnOf(field));
+			for (const { timeMs, value } of samples) {
+				const converted = typeof value === "number" ? column.number(value) : value;
+				const isMissing = typeof converted === "number" && !Number.isFinite(converted);
+				this.#output.samples.push({ field, timeMs, value: isMissing ? null : converted });
+			}
+		}
+	}
+
+	#roleOf(field: string): BoardSignal["role"] {
+		if (this.#columns.time?.fields?.[0] === field) return "time";
+		return this.#columns.columnOf(field).skip ? "ignored" : "signal";
+	}
+
+	#restartClock(): void {
+		this.#clock.restart();
+		this.#tick = undefined;
+	}
+
+	#reportNoise(): void {
+		this.#report(this.#options.baudRate?.() === undefined ? "binary_data" : "wrong_baud_rate");
+	}
+
+	#report(code: BoardProblem["code"]): void {
+		if (!this.#reported.has(code)) this.#output.problems.push(problemOf(code));
+		this.#reported.add(code);
+	}
+
+	#take(): BoardOutput {
+		const output = this.#output;
+		this.#output = emptyOutput();
+		return output;
+	}
+}

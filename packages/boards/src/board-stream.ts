@@ -1,0 +1,234 @@
+import { type AttributeDescription, DurableStream, type SensoctoSocket } from "@sensocto/client";
+import type { Recipe } from "@sensocto/formats";
+import { convertUnit, findAttributeType, SensoctoError } from "@sensocto/protocol";
+import type { DeviceRecipe } from "@sensocto/protocol/schemas";
+import {
+	type BoardOutput,
+	BoardReader,
+	type BoardReaderOptions,
+	type BoardSample,
+	type BoardSignal,
+} from "./board-reader.ts";
+
+/** Options of a {@link BoardStream}. */
+export interface BoardStreamOptions extends BoardReaderOptions {
+	readonly sensorId: string;
+	readonly sensorName: string;
+	/** The kind of client, such as `cli`. */
+	readonly connectorType: string;
+	readonly bearerToken?: string | undefined;
+}
+
+/** Time between two releases of samples, in ms. */
+const ADVANCE_MS = 50;
+
+/** Time between two requests for the owner's corrections, in ms. */
+const SYNC_MS = 2_000;
+
+/** Number of samples that are kept while the server is unreachable. */
+const BUFFER_SAMPLES = 200_000;
+
+/** A rate is declared again if it has changed by this fraction, and the previous declaration is this old. */
+const RATE_CHANGE = { fraction: 0.01, afterMs: 5_000 } as const;
+
+/**
+ * Streams what a board prints to a sensor, as numbered batches.
+ *
+ * 1. The sensor's recipe is loaded before the first line is read, so a signal keeps its name in every connection.
+ * 2. New signals are added to the stored recipe, and the owner's corrections apply within two seconds.
+ *
+ * @example
+ * const board = new BoardStream(socket, { sensorId: "uno", sensorName: "Uno", connectorType: "cli" }, show);
+ * await board.open();
+ * for await (const bytes of port) board.write(bytes);
+ * await board.finish();
+ * await board.close();
+ */
+export class BoardStream {
+	/** Reports the progress of the delivery, and its problems. */
+	readonly stream: DurableStream;
+	readonly #socket: SensoctoSocket;
+	readonly #reader: BoardReader;
+	readonly #onOutput: (output: BoardOutput) => void;
+	/** The stream sends these declarations whenever it joins. */
+	readonly #attributes: Record<string, AttributeDescription> = Object.create(null);
+	readonly #declaredAtMs = new Map<string, number>();
+	#stored: DeviceRecipe;
+	#timer: unknown;
+	#advancedAtMs = 0;
+	#syncedAtMs = 0;
+
+	/** @param socket The connection to use. The stream neither opens nor closes it. */
+	constructor(socket: SensoctoSocket, options: BoardStreamOptions, onOutput: (output: BoardOutput) => void) {
+		const { bearerToken = "", connectorType, sensorId, sensorName } = options;
+		const names = { sensorId, sensorName, connectorId: sensorId, connectorName: sensorName };
+		const kind = { sensorType: "board", connectorType, provenance: "real" } as const;
+		const identity = { ...names, ...kind, bearerToken, attributes: this.#attributes };
+		this.stream = new DurableStream(socket, identity, { bufferSamples: BUFFER_SAMPLES });
+		this.#socket = socket;
+		this.#reader = new BoardReader(options);
+		this.#onOutput = onOutput;
+		this.#stored = { sensor_id: sensorId, recipe: { version: 1 }, units: {} };
+	}
+
+	/** The sensor's ID on the server. It differs from the requested one if another user owns that. */
+	get sensorId(): string {
+		return this.#stored.sensor_id;
+	}
+
+	/** The signals that the board has printed, in their order. */
+	get signals(): BoardSignal[] {
+		return this.#reader.signals;
+	}
+
+	/** The columns of the sensor's recipe that belong to a board, and its time. */
+	get recipe(): Recipe {
+		return this.#reader.recipe;
+	}
+
+	/** Whether the latest input is not text. */
+	get isNoisy(): boolean {
+		return this.#reader.isNoisy;
+	}
+
+	/**
+	 * Joins the sensor and loads its recipe. Call it before {@link write}.
+	 *
+	 * @throws SensoctoError (as rejection) if the server rejects the sensor.
+	 */
+	async open(): Promise<void> {
+		await this.stream.open();
+		await this.syncRecipe();
+		this.#schedule();
+	}
+
+	/** Reads bytes that have just arrived. */
+	write(bytes: Uint8Array): void {
+		const nowMs = this.#socket.clock.now();
+		this.#handle(this.#reader.read(bytes, nowMs));
+		// A browser delays the timers of a tab in the background.
+		if (nowMs - this.#advancedAtMs > 2 * ADVANCE_MS) this.#advance();
+	}
+
+	/** Sends the remaining samples, because the input has broken off. The next line counts as cut. */
+	interrupt(): void {
+		this.#handle(this.#reader.interrupt(this.#socket.clock.now()));
+		this.stream.flush();
+	}
+
+	/**
+	 * Adds the new signals to the stored recipe, and loads the owner's corrections.
+	 *
+	 * @throws SensoctoError (as rejection) if the server does not reply.
+	 */
+	async syncRecipe(): Promise<void> {
+		this.#syncedAtMs = this.#socket.clock.now();
+		const stored = this.#stored.recipe.columns ?? {};
+		const added = Object.entries(this.recipe.columns ?? {}).filter(
+			([field]) => !Object.hasOwn(stored, field) || stored[field]?.pattern === undefined,
+		);
+		const reply = await this.stream.channel.push("recipe", { columns: Object.fromEntries(added) });
+		this.#stored = reply as DeviceRecipe;
+		this.#reader.useRecipe(this.#stored.recipe);
+	}
+
+	/**
+	 * Resolves once the server has stored every sample, however long that takes.
+	 *
+	 * @throws SensoctoError (as rejection) if the stream fails.
+	 */
+	async finish(): Promise<void> {
+		this.interrupt();
+		await this.stream.drained();
+		await this.#syncIfJoined();
+	}
+
+	/** Waits up to 5 s for the remaining samples to be stored, and leaves the sensor. */
+	async close(): Promise<void> {
+		this.#socket.clock.clearTimeout(this.#timer);
+		this.interrupt();
+		await this.stream.close();
+	}
+
+	#schedule(): void {
+		this.#timer = this.#socket.clock.setTimeout(() => {
+			this.#schedule();
+			this.#advance();
+		}, ADVANCE_MS);
+	}
+
+	#advance(): void {
+		this.#advancedAtMs = this.#socket.clock.now();
+		this.#handle(this.#reader.advance(this.#advancedAtMs));
+		if (this.#advancedAtMs - this.#syncedAtMs >= SYNC_MS) void this.#syncIfJoined();
+	}
+
+	async #syncIfJoined(): Promise<void> {
+		if (this.stream.channel.state === "joined") await this.syncRecipe().catch(this.#ignoreOutage);
+	}
+
+	/** The next request or join repeats one that an outage has interrupted. */
+	readonly #ignoreOutage = (error: unknown): void => {
+		const isOutage =
+			error instanceof SensoctoError && ["timeout", "disconnected", "not_joined"].includes(error.code);
+		if (!isOutage) this.#socket.report(error);
+	};
+
+	#handle(output: BoardOutput): void {
+		if (output.hasNewSignals) void this.#syncIfJoined();
+		if (output.samples.length > 0) this.#send(output.samples);
+		const { hasNewSignals, lines, problems, samples } = output;
+		if (hasNewSignals || lines.length + problems.length + samples.length > 0) this.#onOutput(output);
+	}
+
+	#send(samples: readonly BoardSample[]): void {
+		const byField = Map.groupBy(samples, ({ field }) => field);
+		for (const signal of this.signals) {
+			const own = byField.get(signal.field);
+			if (own === undefined) continue;
+			this.#declare(signal);
+			const convert = this.#converterOf(signal);
+			for (const { timeMs, value } of own)
+				this.stream.record(signal.attributeId, typeof value === "number" ? convert(value) : value, timeMs);
+		}
+	}
+
+	/** Returns the conversion to the unit in which a signal is shown. An owner's new label alone converts nothing. */
+	#converterOf({ attributeId, unit }: BoardSignal): (value: number) => number {
+		const { shown, stored } = this.#unitsOf(attributeId) ?? {};
+		if (!unit || !shown || unit === stored || unit === shown) return (value) => value;
+		return (value) => convertUnit(value, unit, shown) ?? value;
+	}
+
+	#unitsOf(attributeId: string): DeviceRecipe["units"][string] | undefined {
+		return Object.hasOwn(this.#stored.units, attributeId) ? this.#stored.units[attributeId] : undefined;
+	}
+
+	#declare({ attributeId, field, rateHz, type, unit: ownUnit }: BoardSignal): void {
+		const before = this.#attributes[attributeId];
+		const nowMs = this.#socket.clock.now();
+		// The server ignores a rate of 0.
+		const rate = rateHz ?? 0;
+		const hasNewRate = Math.abs(rate - (before?.sampling_rate ?? 0)) > RATE_CHANGE.fraction * rate;
+		const isDue = nowMs - (this.#declaredAtMs.get(attributeId) ?? 0) >= RATE_CHANGE.afterMs;
+		if (before?.attribute_type === type && !(hasNewRate && isDue)) return;
+		// The server would convert the values of a signal that is declared in another unit than before.
+		const known = this.#unitsOf(attributeId)?.stored ?? before?.unit ?? ownUnit;
+		// A board's waveform is usually the raw output of a converter, and not in the type's default unit.
+		const { unit: defaultUnit, waveform } = findAttributeType(type) ?? {};
+		const unit = known ?? (waveform && defaultUnit ? "a.u." : undefined);
+		const metadata = {
+			attribute_type: type,
+			sampling_rate: rate,
+			display_name: field,
+			...(unit && { unit }),
+		};
+		this.#attributes[attributeId] = metadata;
+		this.#declaredAtMs.set(attributeId, nowMs);
+		const update = { action: "register", attribute_id: attributeId, metadata };
+		const { channel } = this.stream;
+		// A join that is under way lacks the attribute. A push waits for it, and precedes the batches.
+		if (!channel.send("update_attributes", update))
+			channel.push("update_attributes", update).catch(this.#ignoreOutage);
+	}
+}
