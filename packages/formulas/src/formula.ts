@@ -24,8 +24,9 @@ export class Formula {
 	readonly inputs: readonly FormulaInput[];
 	/** The input whose times the results have. Null if no input is evenly sampled at 1 Hz or more. */
 	readonly lead: FormulaInput | null;
+	/** See {@link FormulaOptions.everyMs}. */
+	readonly everyMs: number | null;
 	readonly #plan: Plan;
-	readonly #everyMs: number | null;
 
 	/**
 	 * @param inputs Each one affects the results' times, even if the expression does not name it.
@@ -35,7 +36,7 @@ export class Formula {
 		if (everyMs !== null) checkStep(everyMs);
 		this.inputs = inputs.map((input) => ({ ...input }));
 		this.#plan = compile(expression, this.inputs);
-		this.#everyMs = everyMs;
+		this.everyMs = everyMs;
 		this.lead = this.#plan.lead === null ? null : this.inputs[this.#plan.lead.index]!;
 	}
 
@@ -43,12 +44,12 @@ export class Formula {
 	lookBackMs(name: string): number {
 		const input = this.inputs[indexOfInput(this.inputs, name)]!;
 		const holdMs = input === this.lead ? 0 : maxGapMsOf(input);
-		return Math.ceil(this.#plan.lookBackMs + holdMs + (this.#everyMs ?? 0));
+		return Math.ceil(this.#plan.lookBackMs + holdMs + (this.everyMs ?? 0));
 	}
 
 	/** Starts an evaluation that omits the results before `fromMs`, which belong to the look-back. */
 	start(fromMs = Number.NEGATIVE_INFINITY): Evaluation {
-		return new Evaluation(this.#plan, fromMs, this.#everyMs);
+		return new Evaluation(this.#plan, fromMs, this.everyMs);
 	}
 }
 

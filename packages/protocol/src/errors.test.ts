@@ -157,6 +157,8 @@ const STATUSES: Readonly<Record<ErrorCode, number>> = {
 	sensor_not_imported: 409,
 	nothing_to_export: 422,
 	cannot_analyse: 422,
+	invalid_expression: 422,
+	too_many_samples: 422,
 	too_many_analyses: 429,
 	too_many_channels: 429,
 	rate_limited: 429,

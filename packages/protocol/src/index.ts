@@ -37,7 +37,7 @@ export { inferAttributeType } from "./catalogue/infer.ts";
 export { normalise, type Sample } from "./catalogue/normalise.ts";
 export { present } from "./catalogue/present.ts";
 export { type Range, rangeIn } from "./catalogue/range-in.ts";
-export { readState } from "./catalogue/read-number.ts";
+export { readNumber, readState } from "./catalogue/read-number.ts";
 export { detectWebhookFormat, isChatWebhook } from "./chat-webhook.ts";
 export * from "./connector-join.ts";
 export * from "./custom-webhook.ts";

@@ -167,6 +167,18 @@ export const REQUEST_ERRORS = defineErrors({
 		received: "{received}.",
 		advice: "Choose another signal or a shorter time range.",
 	},
+	invalid_expression: {
+		status: 422,
+		expected: "The filter or formula is not valid.",
+		received: "{received}",
+		advice: "See /help/formulas.",
+	},
+	too_many_samples: {
+		status: 422,
+		expected: "The time range has too many samples for a filter or formula.",
+		received: "The limit is {limit}.",
+		advice: "Zoom in, or choose a shorter time range.",
+	},
 	too_many_analyses: {
 		status: 429,
 		expected: "Too many analyses are in progress.",

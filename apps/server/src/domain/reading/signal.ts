@@ -1,5 +1,5 @@
 import type { ExportedSignal, SamplePage } from "@sensocto/formats";
-import { type AttributeType, SensoctoError, typeOfAttribute } from "@sensocto/protocol";
+import { type AttributeType, phrase, SensoctoError, typeOfAttribute } from "@sensocto/protocol";
 import type { historySchema, ResponseBody } from "@sensocto/protocol/schemas";
 import type { Minute } from "../../storage/history/hours/minute-summaries.ts";
 import type { TimeRange } from "../../storage/history/read/stored-hours.ts";
@@ -16,7 +16,8 @@ export type { Minute, TimeRange };
  * 4. Every result has the type and the unit that the owner has set.
  * 5. The audit log needs no call: opening or reading the signal writes the entry.
  * 6. Opening does not prove that the signal exists. Each method can throw `attribute_not_found`, and also `storage_busy`,
- *    `storage_unavailable` and `history_file_missing`.
+ *    `storage_unavailable` and `history_file_missing`. A computed signal can also throw `invalid_expression`, and
+ *    `too_many_samples` from {@link overview} and {@link minutes}.
  *
  * @example
  * const signal = await opener.open(who, "bathroom", "humidity");
@@ -126,6 +127,19 @@ export function typeOfSignal({
 	attributeType,
 }: Pick<ExportedSignal, "attributeId" | "attributeType">): AttributeType {
 	return typeOfAttribute({ attribute_id: attributeId, attribute_type: attributeType });
+}
+
+/**
+ * Returns the index of a field among a signal's fields.
+ *
+ * @param name Default: the first.
+ * @throws SensoctoError `validation_failed`
+ */
+export function fieldIndex(names: readonly string[], name: string | undefined): number {
+	const index = name === undefined ? 0 : names.indexOf(name);
+	if (index !== -1) return index;
+	const received = phrase`the field must be one of ${names.join(", ")}`;
+	throw new SensoctoError("validation_failed", { received });
 }
 
 /** Returns the time of a signal's first raw sample within ranges that are in order. */

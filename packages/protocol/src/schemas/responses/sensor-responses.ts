@@ -168,6 +168,18 @@ export const historySchema = z.object({
 		.literal(true)
 		.optional()
 		.describe("Set if the range has more samples than one request can read, so the result is partial."),
+	filter: z
+		.object({
+			expression: z.string(),
+			rate_hz: z.number().nullable().describe("Null unless the signal is evenly sampled at 1 Hz or more."),
+			max_gap_s: z.number().describe("Time for which a sample holds. A filter restarts after a longer gap."),
+		})
+		.optional()
+		.describe("The requested filter, and the sampling that it assumes. Neither depends on the range."),
+	missing_inputs: z
+		.array(z.object({ input: z.string(), from: z.number(), to: z.number() }))
+		.optional()
+		.describe("For a formula: the time ranges in which an input has no value."),
 });
 
 /** The time range of a sensor's stored samples. */

@@ -19,7 +19,7 @@ import type {
 	SignalDescription,
 	TimeRange,
 } from "../signal.ts";
-import { ALL_TIME, touches } from "../signal.ts";
+import { ALL_TIME, fieldIndex, touches } from "../signal.ts";
 import type { SignalCatalogue } from "../signal-catalogue.ts";
 import { HistoryRecall } from "./history-recall.ts";
 import { readRanges } from "./read-ranges.ts";
@@ -187,13 +187,10 @@ const bitsOf = ({ value_kind }: StoredSeries): 32 | 64 => (value_kind === "float
 
 function indexOfField(series: StoredSeries, name: string | undefined): number {
 	const names = fieldNames(series);
-	const index = names.findIndex((each) => name === undefined || each === name);
-	if (index !== -1) return index;
-	const received =
-		names.length === 0
-			? phrase`statistics need numbers, but ${series.attribute_id} has text or structured values`
-			: phrase`the field must be one of ${names.join(", ")}`;
-	throw new SensoctoError("validation_failed", { received });
+	if (names.length > 0) return fieldIndex(names, name);
+	throw new SensoctoError("validation_failed", {
+		received: phrase`statistics need numbers, but ${series.attribute_id} has text or structured values`,
+	});
 }
 
 function fieldOf(series: StoredSeries, index: number): Field {

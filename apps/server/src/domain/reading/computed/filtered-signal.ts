@@ -1,0 +1,73 @@
+import { Formula } from "@sensocto/formulas";
+import { phrase, SensoctoError } from "@sensocto/protocol";
+import type { Overview, OverviewOptions, Signal, TimeRange } from "../signal.ts";
+import { type ComputedOpening, ComputedSignal } from "./computed-signal.ts";
+import { throwForCaller } from "./expression-error.ts";
+import { samplingOf } from "./sampling.ts";
+
+type Filter = NonNullable<Overview["filter"]>;
+
+/** The request for which a signal is filtered. */
+export interface FilterContext extends Pick<ComputedOpening, "abort"> {
+	/** Server time in ms. */
+	readonly nowMs: number;
+}
+
+/**
+ * Applies an expression in `x` to each field of a signal.
+ *
+ * @throws SensoctoError `invalid_expression`, `validation_failed` if the signal has no numbers, and those of the signal
+ */
+export async function filtered(
+	signal: Signal,
+	expression: string,
+	{ abort, nowMs }: FilterContext,
+): Promise<Signal> {
+	const stored = await signal.describe();
+	if (stored.precision === "json")
+		throw new SensoctoError("validation_failed", {
+			received: phrase`a filter needs numbers, but ${signal.attributeId} has text or structured values`,
+		});
+	const { maxGapS, rateHz } = await samplingOf(signal);
+	let formula: Formula;
+	try {
+		formula = new Formula(expression, [{ name: "x", maxGapS, rateHz }]);
+	} catch (error) {
+		throwForCaller(error, { sensor_id: signal.sensorId, attribute_id: signal.attributeId });
+	}
+	const opening = {
+		abort,
+		formula,
+		// Corrections of heartbeats apply to the stored intervals only.
+		description: { ...stored, corrections: [] },
+		inputs: new Map([["x", { signal }]]),
+		nowMs: nowMs - (stored.clockOffsetMs ?? 0),
+	};
+	return new FilteredSignal(opening, signal, { expression, rate_hz: rateHz, max_gap_s: maxGapS });
+}
+
+/** Its overview states the filter, and has the clock offset and the reasons for gaps of the stored signal. */
+class FilteredSignal extends ComputedSignal {
+	readonly #stored: Signal;
+	readonly #filter: Filter;
+
+	constructor(opening: ComputedOpening, stored: Signal, filter: Filter) {
+		super(opening);
+		this.#stored = stored;
+		this.#filter = filter;
+	}
+
+	override async overview(range: TimeRange, options: OverviewOptions): Promise<Overview> {
+		const { missing_inputs: _, ...overview } = await super.overview(range, options);
+		const lastMs = Math.floor(overview.t0 + (overview.dt.at(-1) ?? range.to));
+		const explained = { from: overview.gaps[0]?.from ?? lastMs, to: lastMs };
+		const stored = await this.#stored.overview(explained, { maxPoints: 200 });
+		const reasons = new Map(stored.gaps.map(({ from, reason }) => [from, reason]));
+		const gaps = overview.gaps.map((gap) => {
+			const reason = reasons.get(gap.from);
+			return reason === undefined ? gap : { ...gap, reason };
+		});
+		const clockOffsetMs = stored.clock_offset_ms ?? overview.clock_offset_ms;
+		return { ...overview, gaps, clock_offset_ms: clockOffsetMs, filter: this.#filter };
+	}
+}

@@ -1,0 +1,187 @@
+import { type Block, type Formula, type InputSource, readFormula, type Samples } from "@sensocto/formulas";
+import { partitionPoint, SensoctoError } from "@sensocto/protocol";
+import { yieldIfBusy } from "../../../infrastructure/time-slice.ts";
+import { clipRanges, mergeRanges } from "../../../policy/grants.ts";
+import { ALL_TIME, type TimeRange } from "../signal.ts";
+import { throwForCaller } from "./expression-error.ts";
+import {
+	type ComputedInput,
+	fieldSources,
+	INPUT_PAGE_SAMPLES,
+	offsetOf,
+	onInputClock,
+	readableOf,
+} from "./input-source.ts";
+import { lastSampleTime } from "./last-sample.ts";
+
+/** Approximate number of values that are held in memory for all inputs together. */
+const HELD_VALUES = 1_000_000;
+
+/** A formula with its opened inputs. */
+export interface Computation {
+	readonly formula: Formula;
+	/** One for each input of the formula, by its name. */
+	readonly inputs: ReadonlyMap<string, ComputedInput>;
+	/** The current time on the clock of the results, in ms. No value is held or expires beyond it. */
+	readonly nowMs: number;
+	/** Aborts when the caller has left. A read then throws `disconnected`. */
+	readonly abort?: AbortSignal | undefined;
+}
+
+/** Options of {@link Results.read}. */
+export interface ReadOptions {
+	/** The formula runs once for each, on that field of its inputs. Undefined stands for each input's own field. */
+	readonly fields: readonly (string | undefined)[];
+	/** Approximate maximum number of samples per page of an input. */
+	readonly pageSamples?: number;
+	/** Receives each page of each field of an input, including the look-back. It can throw to stop the read. */
+	readonly onInput?: (name: string, page: Samples) => void;
+}
+
+/** Computes the results of a formula from the raw samples of its inputs. */
+export class Results {
+	readonly formula: Formula;
+	readonly inputs: ReadonlyMap<string, ComputedInput>;
+	/** The times at which the caller may read at least one input, in order. */
+	readonly readable: readonly TimeRange[];
+	readonly #nowMs: number;
+	readonly #abort: AbortSignal | undefined;
+
+	constructor({ abort, formula, inputs, nowMs }: Computation) {
+		this.formula = formula;
+		this.inputs = inputs;
+		this.readable = mergeRanges([...inputs.values()].flatMap(readableOf));
+		this.#nowMs = Math.floor(nowMs);
+		this.#abort = abort;
+	}
+
+	/** Yields the results at the readable times of a range, with the fields of each result in sequence. No block is empty. */
+	async *read(range: TimeRange, options: ReadOptions): AsyncGenerator<Block> {
+		const parts = clipRanges(this.readable, await this.untilLatest(range));
+		if (parts.length === 0) return;
+		let next = 0;
+		for await (const block of this.#compute({ from: parts[0]!.from, to: parts.at(-1)!.to }, options)) {
+			while (next < parts.length && parts[next]!.to + 1 <= block.times[0]!) next++;
+			for (let at = next; at < parts.length && parts[at]!.from <= block.times.at(-1)!; at++) {
+				const inside = within(block, parts[at]!);
+				if (inside.times.length > 0) yield inside;
+			}
+		}
+	}
+
+	/** Returns the time of the first result in a range, with its values. */
+	async first(range: TimeRange, fields: ReadOptions["fields"]): Promise<Block | undefined> {
+		for await (const block of this.read(range, { fields, pageSamples: 4_096 })) return rows(block, 0, 1);
+		return undefined;
+	}
+
+	/** Returns the time of the last result in a range, with its values. It computes only those after the last sample. */
+	async last(range: TimeRange, fields: ReadOptions["fields"]): Promise<Block | undefined> {
+		const { everyMs, lead } = this.formula;
+		const inputs = lead === null ? [...this.inputs.values()] : [this.inputs.get(lead.name)!];
+		let sampleMs = Number.NEGATIVE_INFINITY;
+		for (const input of inputs) {
+			const time = await lastSampleTime(input.signal, onInputClock(input, { ...range, from: ALL_TIME.from }));
+			if (time !== undefined) sampleMs = Math.max(sampleMs, time + offsetOf(input));
+		}
+		if (sampleMs === Number.NEGATIVE_INFINITY) return undefined;
+		const from = Math.max(range.from, Math.floor(sampleMs - 1 - (everyMs ?? 0)));
+		let last: Block | undefined;
+		for await (const block of this.read({ from, to: range.to }, { fields })) last = block;
+		return last && rows(last, last.times.length - 1, last.times.length);
+	}
+
+	/** Ends a range at the current time, or at the inputs' last sample if a device's clock is ahead. */
+	async untilLatest({ from, to }: TimeRange): Promise<TimeRange> {
+		const start = Math.max(from, ALL_TIME.from);
+		if (to <= this.#nowMs) return { from: start, to };
+		let latestMs = this.#nowMs;
+		for (const input of this.inputs.values()) {
+			const extent = await input.signal.extent();
+			if (extent !== null) latestMs = Math.max(latestMs, extent.to + offsetOf(input));
+		}
+		return { from: start, to: Math.min(to, latestMs) };
+	}
+
+	/** Returns the times of an input that a range of results needs, on the input's clock. */
+	neededRange(name: string, { from, to }: TimeRange): TimeRange {
+		const start = Math.max(ALL_TIME.from, from - this.formula.lookBackMs(name));
+		return onInputClock(this.inputs.get(name)!, { from: start, to });
+	}
+
+	/** Runs one evaluation for each field. The times of results do not depend on values, so their blocks match. */
+	async *#compute({ from, to }: TimeRange, options: ReadOptions): AsyncGenerator<Block> {
+		const range = { from, until: to + 1 };
+		const sources = this.#open(range, options);
+		const columns = options.fields.map((_, column) =>
+			readFormula(this.formula, range, (name) => sources.get(name)![column]!, this.#pause),
+		);
+		try {
+			for (;;) {
+				const steps = await Promise.all(columns.map((column) => column.next()));
+				const blocks = steps.flatMap((step) => (step.done ? [] : [step.value]));
+				if (blocks.length === 0) return;
+				yield interleaved(blocks);
+			}
+		} catch (error) {
+			throwForCaller(error);
+		} finally {
+			await Promise.allSettled(columns.map((column) => column.return()));
+		}
+	}
+
+	/** Returns the sources of each input, one for each field. */
+	#open(
+		{ from, until }: { from: number; until: number },
+		{ fields, onInput, pageSamples = INPUT_PAGE_SAMPLES }: ReadOptions,
+	): Map<string, InputSource[]> {
+		const share = Math.ceil(HELD_VALUES / (this.inputs.size * fields.length));
+		const size = Math.min(pageSamples, INPUT_PAGE_SAMPLES, share);
+		const pause = this.#pause;
+		async function* observed(name: string, pages: AsyncIterable<Samples>): AsyncGenerator<Samples> {
+			for await (const page of pages) {
+				await pause();
+				onInput?.(name, page);
+				yield page;
+			}
+		}
+		const sources = new Map<string, InputSource[]>();
+		for (const [name, input] of this.inputs) {
+			const names = fields.map((field) => field ?? input.field ?? undefined);
+			const opened = fieldSources(input, names, { from: from - this.formula.lookBackMs(name), until }, size);
+			sources.set(
+				name,
+				opened.map(({ hidden, pages }) => ({ hidden, pages: observed(name, pages) })),
+			);
+		}
+		return sources;
+	}
+
+	readonly #pause = (): Promise<void> | undefined => {
+		if (this.#abort?.aborted) throw new SensoctoError("disconnected");
+		return yieldIfBusy();
+	};
+}
+
+/** Returns the results of a block that lie in a range, which includes the fractions of its last millisecond. */
+export function within(block: Block, { from, to }: TimeRange): Block {
+	const { times } = block;
+	if (times[0]! >= from && times.at(-1)! < to + 1) return block;
+	const start = partitionPoint(times.length, (row) => times[row]! < from);
+	const end = partitionPoint(times.length, (row) => times[row]! < to + 1, start);
+	return rows(block, start, end);
+}
+
+function rows({ times, values }: Block, start: number, end: number): Block {
+	const stride = values.length / times.length;
+	return { times: times.subarray(start, end), values: values.subarray(start * stride, end * stride) };
+}
+
+function interleaved(columns: readonly Block[]): Block {
+	if (columns.length === 1) return columns[0]!;
+	const { times } = columns[0]!;
+	const values = new Float64Array(times.length * columns.length);
+	for (const [field, column] of columns.entries())
+		for (let row = 0; row < times.length; row++) values[row * columns.length + field] = column.values[row]!;
+	return { times, values };
+}

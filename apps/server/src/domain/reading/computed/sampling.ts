@@ -1,0 +1,60 @@
+import { proposeSampling, type Sampling } from "@sensocto/formulas";
+import { LIMITS, MINUTE_MS } from "@sensocto/protocol";
+import { median } from "@sensocto/signals";
+import { type Signal, type SignalDescription, typeOfSignal } from "../signal.ts";
+import { lastSampleTime, timesOf } from "./last-sample.ts";
+
+/** Number of samples from which the sampling is measured. */
+const SAMPLES = 8_192;
+
+/** Maximum number of reads, and the factor by which each one looks further back. */
+const MAX_READS = 12;
+const GROWTH = 32;
+
+/** The stored rate counts as declared unless the typical interval is longer by this factor. */
+const MAX_SLOWDOWN = 1.5;
+
+/** Returns a signal's maximum gap and rate. They come from its latest readable samples, so they are the same for any range. */
+export async function samplingOf(signal: Signal): Promise<Sampling> {
+	const description = await signal.describe();
+	const times = Float64Array.from(await latestTimes(signal, description.rateHz ?? 1));
+	return proposeSampling(times, declaredHz(description, times));
+}
+
+/** Reads backwards in overviews, whose cost is bounded even where a range has far more samples than expected. */
+async function latestTimes(signal: Signal, rateHz: number): Promise<number[]> {
+	const extent = await signal.extent();
+	if (extent === null) return [];
+	const maxPoints = LIMITS.historyPoints;
+	let times: number[] = [];
+	let to: number | undefined = extent.to;
+	let spanMs = Math.min(MINUTE_MS, Math.ceil((1_100 * SAMPLES) / rateHz));
+	for (let reads = 0; reads < MAX_READS && to !== undefined && times.length < SAMPLES; reads++) {
+		const from: number = Math.max(extent.from, to - spanMs);
+		const overview = await signal.overview({ from, to }, { maxPoints });
+		if (overview.decimated) {
+			// Few samples are decimated only if they have expired.
+			if (overview.samples <= maxPoints && !overview.partial) break;
+			spanMs = Math.floor(((to - from) * SAMPLES) / Math.max(overview.samples, maxPoints));
+			continue;
+		}
+		times = timesOf(overview).concat(times);
+		if (from === extent.from) break;
+		if (overview.samples === 0) {
+			to = await lastSampleTime(signal, { from: extent.from, to: from - 1 });
+			continue;
+		}
+		to = from - 1;
+		spanMs = Math.ceil((spanMs + 1) * Math.min(GROWTH, SAMPLES / overview.samples));
+	}
+	return times.slice(-SAMPLES);
+}
+
+/** The stored rate may be only the default of the signal's type, so the samples must not contradict it. */
+function declaredHz(description: SignalDescription, times: Float64Array): number | null {
+	const { rateHz } = description;
+	if (rateHz === null) return null;
+	if (times.length < 2) return typeOfSignal(description).waveform ? rateHz : null;
+	const intervalMs = median(Array.from(times.subarray(1), (time, index) => time - times[index]!));
+	return intervalMs <= (MAX_SLOWDOWN * 1_000) / rateHz ? rateHz : null;
+}
