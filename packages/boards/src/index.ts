@@ -1,3 +1,4 @@
+export { BaudSearch } from "./baud-search.ts";
 export {
 	type BoardOutput,
 	BoardReader,
