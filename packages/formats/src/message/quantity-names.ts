@@ -2,7 +2,7 @@ import { isRecord, type JsonRecord } from "@sensocto/protocol";
 import { isQuantity } from "../recipe/name-units.ts";
 import { DATE_NAMES, isTimeName, plainName, roleOf, SIGNAL_NAMES } from "../recipe/names.ts";
 import { isNumeric } from "./field-values.ts";
-import { isName } from "./record-labels.ts";
+import { isId, isName } from "./record-labels.ts";
 
 /** Names that only say that a field is the record's value. */
 const VALUE_NAME =
@@ -58,7 +58,8 @@ export function namedQuantity(record: JsonRecord, isNumbered: boolean): NamedQua
 	const name = (isNumbered ? titled[0] : undefined) ?? texts.find(isCertain);
 	// A `type` may be the same for all records, whereas `measurementId` then identifies `measurementValue`.
 	const idName = plainName(valueKey ?? "").replace(/(?<=.)value$/, "id");
-	const id = keys.find((key) => isNumbered && key !== valueKey && plainName(key) === idName);
+	const hasIdName = isNumbered && idName !== plainName(valueKey ?? "");
+	const id = keys.find((key) => hasIdName && isId(record[key]) && plainName(key) === idName);
 	const nameKeys = [name, id].filter((key) => key !== undefined);
 	return nameKeys.length === 0 ? undefined : { valueKey, nameKeys };
 }
