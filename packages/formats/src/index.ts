@@ -14,6 +14,7 @@ export { leadingTimes } from "./export/leading-times.ts";
 export {
 	EXPORT_FORMATS,
 	type ExportFormat,
+	FILTERED_FORMATS,
 	type FileWriter,
 	TABLE_FORMATS,
 	WRITERS,

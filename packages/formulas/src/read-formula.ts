@@ -1,3 +1,4 @@
+import type { Evaluation } from "./evaluation.ts";
 import type { Formula } from "./formula.ts";
 import type { Block, Samples, TimeRange } from "./samples.ts";
 
@@ -23,6 +24,7 @@ interface Reader {
  *
  * @param open opens an input for a range, which includes the look-back
  * @param pause is awaited after each computed block, also in the look-back. It can let other work run, or throw to stop.
+ * @param evaluation a new evaluation of the formula, with which the caller can continue after the range
  * @throws FormulaError if the samples are so dense that a window exceeds its limit
  * @example
  * const open = (name, range) => ({ pages: signals.get(name).pages(range) });
@@ -33,8 +35,8 @@ export async function* readFormula(
 	{ from, until }: TimeRange,
 	open: (name: string, range: TimeRange) => InputSource | Promise<InputSource>,
 	pause?: () => Promise<void> | void,
+	evaluation: Evaluation = formula.start(from),
 ): AsyncGenerator<Block, void, void> {
-	const evaluation = formula.start(from);
 	const readers: Reader[] = [];
 	try {
 		for (const { name } of formula.inputs) {

@@ -7,6 +7,7 @@ export * from "./schemas/recipe-schema.ts";
 export * from "./schemas/responses/account-responses.ts";
 export * from "./schemas/responses/analysis-responses.ts";
 export * from "./schemas/responses/finished-practice.ts";
+export * from "./schemas/responses/formula-responses.ts";
 export * from "./schemas/responses/import-responses.ts";
 export * from "./schemas/responses/maintenance-responses.ts";
 export * from "./schemas/responses/message-responses.ts";

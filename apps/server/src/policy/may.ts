@@ -1,4 +1,5 @@
 import { isLiveForAdmins, rangesForAdmins, wasStopped } from "./admins.ts";
+import { hasWritten, readsFormula } from "./formulas.ts";
 import {
 	clipRanges,
 	coveredBy,
@@ -56,13 +57,16 @@ export type Action = "see" | "see past" | "feed" | "change" | RoomAction;
  * 2. A person sees their own resources, public resources, and sensors shared in their rooms, and can change their own
  *    resources. The first person to send data to a new sensor becomes its owner. A replay is visible only to callers
  *    who can also see the original sensor.
- * 3. Routes and channels must respond to a resource that the caller may not see as if it did not exist.
+ * 3. A formula's sensor can only be read, and of all people only by its author.
+ * 4. Routes and channels must respond to a resource that the caller may not see as if it did not exist.
  */
 export function may(who: Identity, action: Action, resource: Resource): boolean {
 	if (who.kind === "anonymous" || !pairingAllows(who, action, resource)) return false;
 	const isRead = action === "see" || action === "see past";
 	if (who.kind === "view" && (!isRead || resource.kind !== "sensor" || !isNamed(who, resource.id)))
 		return false;
+	if (resource.kind === "sensor" && resource.formulaOf !== undefined)
+		return isRead && readsFormula(who, resource);
 	const reader = readerOf(who);
 	if (reader === null) return true;
 	if (reader.role !== "admin" || resource.kind === "plan" || isOthersPractice(reader, resource))
@@ -345,6 +349,8 @@ function readsAll(person: Person, sensor: SensorResource): boolean {
 }
 
 function mayWithSensor(person: Person, action: Action, sensor: SensorResource): boolean {
+	if (sensor.formulaOf !== undefined)
+		return (action === "see" || action === "see past") && hasWritten(person, sensor);
 	if (action === "see past")
 		return mayWithSensor(person, "see", sensor) || rangesFor(person, sensor, undefined).length > 0;
 	if (action === "see" && !seesOriginal(person, sensor)) return false;

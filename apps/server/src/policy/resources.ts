@@ -28,6 +28,8 @@ export interface SensorResource {
 	readonly inputs?: readonly SensorResource[];
 	/** The sources of its stored values. A caller reads a time only if they may read all of that time's sources. */
 	readonly sources?: readonly Source[];
+	/** Set for a formula: the ids of the sensors that it reads. Reading it checks the caller's access to each of them. */
+	readonly formulaOf?: readonly string[];
 }
 
 /** A sensor from which values were computed, and the server times of these values, in order. */

@@ -8,6 +8,7 @@ import type { callsPart } from "../domain/calls/part.ts";
 import type { connectorsPart } from "../domain/connectors/part.ts";
 import type { deliveryPart } from "../domain/delivery/part.ts";
 import type { exportsPart } from "../domain/exports/part.ts";
+import type { formulasPart } from "../domain/formulas/part.ts";
 import type { importsPart } from "../domain/imports/part.ts";
 import type { loadPart } from "../domain/load/part.ts";
 import type { mirrorsPart } from "../domain/mirrors/part.ts";
@@ -74,6 +75,7 @@ export interface ServerParts {
 	readonly devices: ReturnType<typeof devicesPart>;
 	readonly documents: ReturnType<typeof documentsPart>;
 	readonly exports: ReturnType<typeof exportsPart>;
+	readonly formulas: ReturnType<typeof formulasPart>;
 	readonly history: ReturnType<typeof historyPart>;
 	readonly http: ReturnType<typeof httpPart>;
 	readonly httpData: ReturnType<typeof httpDataPart>;

@@ -2,11 +2,14 @@ import { type Backoff, DEMO_ROOM_ID, HOUR_MS } from "@sensocto/protocol";
 import type { Scenario } from "@sensocto/simulator";
 import type { Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
+import type { FormulaStore } from "../domain/formulas/formula-store.ts";
 import { DEFAULT_DETAILS } from "../domain/rooms/room-resources.ts";
 import type { RoomRows } from "../domain/rooms/room-rows.ts";
 import type { RoomStore } from "../domain/rooms/room-store.ts";
 import type { RoomSharing } from "../domain/rooms/sharing/room-sharing.ts";
+import type { UpgradeGate } from "../infrastructure/database/upgrade-gate.ts";
 import type { Retries } from "../infrastructure/retries.ts";
+import { DEMO_FORMULA } from "./demo-formula.ts";
 import { type DemoSessionsContext, storeDemoSessions } from "./demo-sessions.ts";
 import type { SimulatorManager } from "./simulator-manager.ts";
 
@@ -20,6 +23,8 @@ const BACKOFF: Backoff = { firstMs: 2_000, maxMs: HOUR_MS };
 
 /** Dependencies of {@link DemoRoom}. */
 export interface DemoRoomContext extends DemoSessionsContext {
+	readonly formulas: Pick<FormulaStore, "add" | "of">;
+	readonly gate: Pick<UpgradeGate, "isOpen">;
 	readonly log: Logger;
 	readonly retries: Pick<Retries, "run">;
 	readonly manager: { get(): Pick<SimulatorManager, "get" | "startScenario"> };
@@ -30,7 +35,7 @@ export interface DemoRoomContext extends DemoSessionsContext {
 }
 
 /**
- * Sets up the demo room in the background: the room with its simulated people, and then their earlier sessions.
+ * Sets up the demo room in the background: the room with its simulated people, a formula, and then their earlier sessions.
  *
  * Each step is recorded when it is complete and is never repeated, so whatever the user deletes stays deleted. A later
  * start adds only the sessions of the time that has passed.
@@ -81,7 +86,7 @@ export class DemoRoom implements Worker {
 	}
 
 	async #createRoom(scenario: Scenario): Promise<void> {
-		const { database, owner, rows, sharing, store } = this.#context;
+		const { database, formulas, owner, rows, sharing, store } = this.#context;
 		const details = {
 			...DEFAULT_DETAILS,
 			name: "Demo room (simulated)",
@@ -91,6 +96,8 @@ export class DemoRoom implements Worker {
 		if (!(await rows.ids()).has(DEMO_ROOM_ID)) await store.make(await owner(), details, DEMO_ROOM_ID);
 		const room = store.find(DEMO_ROOM_ID);
 		if (room !== undefined) for (const id of sensorIdsOf(scenario)) await sharing.addUnowned(room, id);
+		const hasFormula = formulas.of(await owner()).some(({ name }) => name === DEMO_FORMULA.name);
+		if (this.#context.gate.isOpen && !hasFormula) await formulas.add(await owner(), DEMO_FORMULA);
 		await database.get().kysely.insertInto("demo_room_steps").values({ step: "room" }).execute();
 	}
 }

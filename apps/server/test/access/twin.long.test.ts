@@ -10,6 +10,7 @@ it("computes nothing from the time before sharing or from a pause", async () => 
 		await run.share();
 		await run.setAlarm();
 		await run.send(11);
+		await run.saveFormula();
 		await run.pause(true);
 		await run.send(5, HIDDEN);
 		await run.probe();
@@ -26,9 +27,10 @@ it("computes nothing from the time before sharing or from a pause", async () => 
 	expect(text).toMatch(/"attribute_id":"temperature".*"mean":\d.*"increase":\d/);
 	expect(text).toMatch(/^email,[\s\S]*above 34\.5 °C/m);
 	expect(text).toMatch(/^sensocto\/strap\d+\/ecg_hrv /m);
+	expect(text).toMatch(/^sensocto\/formula:\*\/value .*"value":\d/m);
 	expect(text).toMatch(/^HTTP stream,[\s\S]*"ecg_hrv"/m);
 	expect(text).toMatch(/^ticket: recording,[\s\S]*"attribute_id":"ecg_hrv","timestamp"/m);
-	for (const signal of ["ecg_hrv", "respiration_rate", "breathing_sync"])
+	for (const signal of ["ecg_hrv", "respiration_rate", "breathing_sync", "value"])
 		expect(text).toMatch(new RegExp(`"attribute_id":"${signal}".*"v":\\[(null,)*-?\\d`));
 });
 

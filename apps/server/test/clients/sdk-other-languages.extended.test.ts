@@ -194,6 +194,25 @@ describe.each(INTERPRETERS)("the package with %s", { timeout: 120_000 }, (_, int
 		);
 	});
 
+	it("reads a formula, also in steps", async () => {
+		const body = `time_ms,level\n${[0, 500, 2_000].map((ms) => `${1_700_000_000_000 + ms},${ms}`).join("\n")}`;
+		await rig.server.request("/api/sensors/tank/data", { method: "POST", body });
+		const inputs = { x: { sensor_id: "tank", attribute_id: "level", max_gap_s: 60, rate_hz: null } };
+		const created = await rig.server.request("/api/formulas", {
+			method: "POST",
+			headers: { "content-type": "application/json" },
+			body: JSON.stringify({ name: "Twice", expression: "2 * x", unit: "l", inputs }),
+		});
+		const { attribute_id, sensor_id } = (created.body as { formula: Record<string, string> }).formula;
+		const output = await python(`
+frame = client.history("${sensor_id}")
+assert list(frame["${attribute_id}"].dropna()) == [0, 1000, 4000], frame
+steps = client.history("${sensor_id}", every_ms=1000)
+assert list(steps["${attribute_id}"])[:3] == [500, 1000, 4000], steps
+print("unit", frame.attrs["signals"]["${attribute_id}"]["unit"])`);
+		expect(output).toContain("unit l");
+	});
+
 	it("keeps a participant in the host's report until they withdraw", { timeout: 240_000 }, async () => {
 		const program = path.join(import.meta.dirname, "../harness/python-participant.py");
 		const scenario = await ParticipantScenario.create((args) => run(interpreter, [program, ...args]));

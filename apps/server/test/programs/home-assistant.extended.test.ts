@@ -29,7 +29,7 @@ describeWith(PYTHON, "Home Assistant", () => {
 		const settings = {
 			PORT: String(port),
 			MQTT_BROKER_URL: "mqtt://127.0.0.1",
-			MQTT_BROKER_PUBLISH: "+/leak,utility,tariff,outlook",
+			MQTT_BROKER_PUBLISH: "+/leak,+/value,utility,tariff,outlook",
 			...(server && { DATA_DIR: server.dataDir }),
 		};
 		server = await TestServer.launch(settings, network.command(SERVER_COMMAND[0], ...SERVER_COMMAND[1]));
@@ -111,6 +111,26 @@ describeWith(PYTHON, "Home Assistant", () => {
 			await send("utility", { count });
 			await shows("sensor.utility_count", String(count));
 		}
+	});
+
+	it("shows a formula over two sensors, until it is deleted", async () => {
+		await send("inside", { temperature: 21 });
+		await send("outside", { temperature: 4 });
+		const inputs = {
+			a: { sensor_id: "inside", attribute_id: "temperature" },
+			b: { sensor_id: "outside", attribute_id: "temperature" },
+		};
+		const { formula } = await request("POST", "/api/formulas", {
+			name: "Difference",
+			unit: "K",
+			expression: "a - b",
+			inputs,
+		});
+		await shows("sensor.difference_value", "17");
+		await send("outside", { temperature: 6.5 });
+		await shows("sensor.difference_value", "14.5");
+		await request("DELETE", `/api/formulas/${formula.id}`);
+		await shows("sensor.difference_value", undefined);
 	});
 
 	it("shows a leak that began while the broker was down, although the server has restarted since", async () => {

@@ -114,13 +114,15 @@ class Client:
         start: Time | None = None,
         end: Time | None = None,
         every_ms: float | None = None,
+        filter: str | None = None,
     ) -> pandas.DataFrame:
         """Returns stored samples at full resolution, with one row per time (UTC) and one column per signal.
 
         A vector has a column per field, such as `accelerometer.x`. `attrs["signals"]` has each signal's unit and origin.
         With `every_ms`, the server aligns the signals, and each row is a step of that length.
+        `filter` is an expression in `x` that the server applies to each numeric signal, such as `highpass(x, 0.5)`.
         """
-        return data_frame(self._export(sensor_id, attributes, start, end, every_ms))
+        return data_frame(self._export(sensor_id, attributes, start, end, every_ms, filter))
 
     def series(
         self,
@@ -130,12 +132,14 @@ class Client:
         field: str | None = None,
         start: Time | None = None,
         end: Time | None = None,
+        filter: str | None = None,
     ) -> pandas.Series:
         """Returns the stored samples of one signal, indexed by time (UTC). `field` selects a part of a vector.
 
         `attrs` has the signal's `sampling_rate_hz`, which is None if it has no known rate, and its unit and origin.
+        `filter` is as in `history`.
         """
-        return series(self._export(sensor_id, attribute, start, end), attribute, field)
+        return series(self._export(sensor_id, attribute, start, end, filter=filter), attribute, field)
 
     def _export(
         self,
@@ -144,6 +148,7 @@ class Client:
         start: Time | None,
         end: Time | None,
         every_ms: float | None = None,
+        filter: str | None = None,
     ) -> Iterator[dict[str, Any]]:
         query = {
             "sensors": id_list(sensor_id),
@@ -151,6 +156,7 @@ class Client:
             "from": None if start is None else math.floor(unix_ms(start)),
             "to": None if end is None else math.ceil(unix_ms(end)),
             "every_ms": every_ms,
+            "filter": filter,
             "format": "ndjson",
         }
         return self._server.records("/api/export", query)

@@ -14,13 +14,17 @@ const PADDING = "BAD_ACQ_SKIP no data";
 const SLOW_PADDING = "No readings";
 const OMITTED = "Not in this file";
 const LEGEND = "Sensor in this file";
+/** An import keeps this annotation, because the samples remain filtered. */
+const FILTER = "Filter of";
+
+const oneLine = (text: string): string => text.replace(/\s+/g, " ");
 
 /** Returns whether an annotation describes the export itself, so that an import of the file ignores it. */
 export const isExportNote = (text: string): boolean =>
 	text.startsWith(PADDING) ||
 	[SLOW_PADDING, OMITTED, LEGEND, SIGNAL_LEGEND].some((start) => text.startsWith(`${start}: `));
 
-/** Returns the annotations of rooms, the text signals, and a list of the data that the format cannot store. */
+/** Returns the annotations of rooms, the text signals, the filters, and a list of the data that the format cannot store. */
 export async function contentAnnotations(
 	{ notes, signals }: Exported,
 	plan: RecordPlan,
@@ -49,6 +53,11 @@ export async function contentAnnotations(
 		}
 	}
 	if (omitted.length > 0) describe(`${OMITTED}: ${omitted.join(", ")}`);
+	for (const [filter, same] of Map.groupBy(plan.signals, ({ signal }) => signal.filter)) {
+		if (filter === undefined) continue;
+		const labels = same.map(({ signal }) => bySignal.get(signal)).join(", ");
+		events.push({ atMs: plan.startMs, durationMs: null, text: `${FILTER} ${labels}: ${oneLine(filter)}` });
+	}
 	for (const [id, tag] of tags)
 		if (/^S\d+$/.test(tag))
 			describe(`${LEGEND}: ${tag} is ${signals.find(({ sensorId }) => sensorId === id)!.sensorName}, ${id}`);

@@ -37,6 +37,8 @@ export interface ExportedSignal {
 	readonly fields: readonly { readonly name: string; readonly unit: string | null }[];
 	/** The corrections that the samples do not include yet. */
 	readonly corrections?: readonly BeatCorrection[];
+	/** The expression in `x` whose results the samples are. */
+	readonly filter?: string;
 	/** Reads the samples. Each call starts from the beginning. */
 	read(): AsyncIterable<SamplePage>;
 }
@@ -87,6 +89,7 @@ export function originOf(signal: ExportedSignal, column: string, field?: string)
 		provenance: signal.provenance,
 		source: signal.source,
 		clock_offset_ms: signal.clockOffsetMs,
+		...(signal.filter !== undefined && { filter: signal.filter }),
 	};
 }
 

@@ -27,6 +27,9 @@ export type ExportFormat = (typeof EXPORT_FORMATS)[number];
 /** The formats that can hold an aligned table. */
 export const TABLE_FORMATS: readonly ExportFormat[] = ["csv", "csv-long", "ndjson", "parquet"];
 
+/** The formats that can state the filter of a signal. */
+export const FILTERED_FORMATS: readonly ExportFormat[] = [...TABLE_FORMATS, "edf"];
+
 /** A format's writer, content type and file extension. */
 export interface FileWriter {
 	readonly write: WriteFile;

@@ -38,6 +38,8 @@ export interface ColumnOrigin {
 	readonly source?: string | null;
 	/** Server time minus device time in ms. */
 	readonly clock_offset_ms?: number | null;
+	/** The expression in `x` whose results the column contains. */
+	readonly filter?: string;
 }
 
 /** Metadata from the lines above a table. */

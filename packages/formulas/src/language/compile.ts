@@ -27,7 +27,7 @@ interface Scope {
 }
 
 /** An input or a step with one of these names takes precedence. */
-const CONSTANTS = new Map([
+export const CONSTANTS = new Map([
 	["pi", Math.PI],
 	["on", 1],
 	["off", 0],

@@ -35,6 +35,9 @@ export function tokenize(expression: string): Token[] {
 	return [...Array.from(expression.matchAll(TOKEN), tokenOf), end];
 }
 
+/** Returns the texts of an expression's tokens, including invalid ones. */
+export const wordsOf = (expression: string): string[] => expression.match(TOKEN) ?? [];
+
 function tokenOf(match: RegExpExecArray): Token {
 	const text = match[0];
 	const span = { position: match.index, length: text.length };

@@ -57,6 +57,18 @@ export const SENSOR_ERRORS = defineErrors({
 		received: "The limit is {limit}.",
 		advice: "Delete a threshold that you no longer need, then try again.",
 	},
+	formula_not_found: {
+		status: 404,
+		expected: "You have no formula with this id.",
+		received: "The id was {id}.",
+		advice: "GET /api/formulas lists them.",
+	},
+	too_many_formulas: {
+		status: 409,
+		expected: "You have too many formulas, or they need too many samples.",
+		received: "The limit is {limit} {of}.",
+		advice: "Delete a formula that you no longer need, then try again.",
+	},
 	mapping_not_found: {
 		status: 404,
 		expected: "You have no mapping with this id.",

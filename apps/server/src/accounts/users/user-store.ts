@@ -44,7 +44,13 @@ export class UserStore {
 
 	/** Returns the id of the local user, who owns everything that is created without signing in. */
 	localOwner(): Promise<string> {
-		this.#localId ??= this.#ensureLocal().catch((error: unknown) => {
+		const ensure = async (): Promise<string> => {
+			const id = await this.#ensureLocal();
+			// The policy must know the user before it checks access to the first thing that they own.
+			await this.#notify(id);
+			return id;
+		};
+		this.#localId ??= ensure().catch((error: unknown) => {
 			this.#localId = undefined;
 			throw error;
 		});

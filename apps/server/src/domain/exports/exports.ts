@@ -16,6 +16,7 @@ import type { SignalOpener } from "../reading/signal-opener.ts";
 import type { Annotations } from "../rooms/annotations/annotations.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
 import { alignSignals } from "./aligned-table.ts";
+import { type ExportFilters, filteredSignals } from "./export-filters.ts";
 import { writeOnThread } from "./export-thread.ts";
 import { peopleNames } from "./people-names.ts";
 import { inTimeSlices } from "./sliced-signal.ts";
@@ -35,7 +36,7 @@ const MAX_SCALAR_PAGE_SAMPLES = 200_000;
 const ON_THREAD: ReadonlySet<ExportFormat> = new Set(["bids", "events", "parquet"]);
 
 /** The content and format of an export. */
-export interface ExportRequest {
+export interface ExportRequest extends ExportFilters {
 	readonly sensorIds: readonly string[];
 	/** BIDS participant labels, by sensor id as requested. */
 	readonly participants: ReadonlyMap<string, string | undefined>;
@@ -52,6 +53,8 @@ export interface ExportRequest {
 	readonly keepsDetails: boolean;
 	/** Only checks for errors. The file is empty, and the audit log records no export. */
 	readonly isCheck: boolean;
+	/** Aborts when the caller has left, which stops filters and formulas. */
+	readonly abort?: AbortSignal;
 }
 
 /** A signal, and the device times to export. */
@@ -80,13 +83,16 @@ export class Exports {
 	/**
 	 * Starts an export. The file is generated as fast as the caller consumes it.
 	 * @throws SensoctoError `sensor_not_found`, `attribute_not_found`, `history_not_shared`, `nothing_to_export`,
-	 * `storage_unavailable`, `too_many_analyses`, `validation_failed`
+	 * `invalid_expression`, `storage_unavailable`, `too_many_analyses`, `validation_failed`
 	 */
 	async write(
 		who: Identity,
 		{
+			abort,
 			attributeIds,
 			everyMs,
+			filter,
+			filters,
 			format,
 			isCheck,
 			isCorrected,
@@ -97,11 +103,12 @@ export class Exports {
 		}: ExportRequest,
 	): Promise<AsyncGenerator<string | Uint8Array>> {
 		const { clock, opener } = this.#context;
-		const sensors = await opener.openSensors(who, sensorIds, { attributeIds, isAudited: false });
-		const found = sensors.flatMap(({ signals }) => signals);
-		if (found.length === 0)
+		const sensors = await opener.openSensors(who, sensorIds, { abort, attributeIds, isAudited: false });
+		const count = sensors.flatMap(({ signals }) => signals).length;
+		if (count === 0)
 			throw new SensoctoError("nothing_to_export", { received: phrase`These sensors have no stored data` });
-		checkCount(found.length);
+		checkCount(count);
+		const found = await filteredSignals(sensors, { filter, filters }, { abort, nowMs: clock.now() });
 		const aligned = everyMs === undefined ? undefined : await alignSignals(found, range, everyMs);
 		const stored = await forFile(aligned ?? found.map((signal) => ({ signal, ranges: [range] })));
 		const corrected = isCorrected ? stored.map(withCorrectedBeats) : stored;

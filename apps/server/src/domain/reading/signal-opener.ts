@@ -6,7 +6,7 @@ import type { SensorResource } from "../../policy/resources.ts";
 import type { AuditLog } from "../../storage/audit/audit-log.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
 import type { SensorIdResolver } from "../sensor-index/sensor-id-resolver.ts";
-import type { Signal, TimeRange } from "./signal.ts";
+import { ALL_TIME, type Signal, type TimeRange } from "./signal.ts";
 import { type SensorDescription, SignalCatalogue, type SignalCatalogueContext } from "./signal-catalogue.ts";
 import { HistorySignal, type HistorySignalContext, type Opening } from "./stored/history-signal.ts";
 
@@ -27,6 +27,8 @@ export interface SensorOptions {
 	readonly isAudited?: boolean;
 	/** Shares the lookups of a request that opens many times. */
 	readonly catalogue?: SignalCatalogue | undefined;
+	/** Aborts when the caller has left, which stops a formula. */
+	readonly abort?: AbortSignal | undefined;
 }
 
 /** A sensor with stored signals, opened for one caller. */
@@ -47,6 +49,9 @@ export interface OpenedSensor {
 	logCopy(action: "export" | "replay", details: object): void;
 }
 
+/** Opens the only signal of a formula's sensor, for a caller who may read it. */
+export type OpenFormula = (who: Identity, sensorId: string, abort?: AbortSignal) => Promise<Signal>;
+
 /** A caller's access to one sensor. */
 interface Access extends Omit<Opening, "attributeId"> {
 	readonly who: Identity;
@@ -64,6 +69,8 @@ interface Access extends Omit<Opening, "attributeId"> {
  *    writes the entry when it reads a readable time.
  */
 export class SignalOpener {
+	/** Set by the formulas part, which starts later. */
+	openFormula!: OpenFormula;
 	readonly #context: SignalOpenerContext;
 
 	constructor(context: SignalOpenerContext) {
@@ -74,10 +81,16 @@ export class SignalOpener {
 	 * Opens one signal. For a listed sensor this normally takes no query, so an overview can work without the database.
 	 *
 	 * @param name The attribute's id, or the name that its device gave it.
+	 * @param abort See {@link SensorOptions.abort}.
 	 * @throws SensoctoError `sensor_not_found`, `attribute_not_found`, `storage_unavailable`
 	 */
-	async open(who: Identity, requestedId: string, name: string): Promise<Signal> {
+	async open(who: Identity, requestedId: string, name: string, abort?: AbortSignal): Promise<Signal> {
 		const access = await this.#access(who, requestedId);
+		if (access.sensor.formulaOf !== undefined) {
+			const results = await this.openFormula(who, access.sensorId, abort);
+			if (results.attributeId === name) return results;
+			throw new SensoctoError("attribute_not_found", { attribute_id: name });
+		}
 		const attributeId = readAttributeName(name)?.id ?? name;
 		if (!(await this.#knows(access, attributeId)))
 			throw new SensoctoError("attribute_not_found", { attribute_id: name });
@@ -165,10 +178,12 @@ export class SignalOpener {
 	async openForCopy(
 		who: Identity,
 		requestedId: string,
-		{ attributeIds, catalogue = this.catalogue(), clockOffsets }: Omit<SensorOptions, "isAudited"> = {},
+		options: Omit<SensorOptions, "isAudited"> = {},
 	): Promise<OpenedSensor | undefined> {
+		const { attributeIds, catalogue = this.catalogue(), clockOffsets } = options;
 		const { audit, ownership } = this.#context;
-		const { id } = this.#resolve(who, requestedId);
+		const { formulaOf, id } = this.#resolve(who, requestedId);
+		if (formulaOf !== undefined) return this.#formulaForCopy(who, id, options);
 		const rows = await catalogue.signals(id, attributeIds);
 		if (rows.length === 0) return undefined;
 		const recordedOffsetMs = clockOffsets?.get(id);
@@ -203,6 +218,7 @@ export class SignalOpener {
 	 */
 	async extent(who: Identity, requestedId: string): Promise<TimeRange | null> {
 		const { catalogue, readable, sensor, sensorId } = await this.#access(who, requestedId);
+		if (sensor.formulaOf !== undefined) return (await this.openFormula(who, sensorId)).extent();
 		const extent = await catalogue.extent(sensorId, await catalogue.signals(sensorId), readable);
 		if (readable.length > 0) this.#context.audit.recordRead(who, sensor);
 		return extent;
@@ -223,6 +239,31 @@ export class SignalOpener {
 		if (inputs !== undefined) return 0;
 		if (this.#context.registry.lookup(id) !== undefined) return this.#listedOffset(id);
 		return (await catalogue.storedOffset(id)) ?? 0;
+	}
+
+	/** A copy of a formula's results counts as a copy of each of its inputs. */
+	async #formulaForCopy(
+		who: Identity,
+		id: string,
+		{ abort, attributeIds }: SensorOptions,
+	): Promise<OpenedSensor | undefined> {
+		const { audit, ownership } = this.#context;
+		const signal = await this.openFormula(who, id, abort);
+		if (attributeIds?.includes(signal.attributeId) === false) return undefined;
+		const { clockOffsetMs } = await signal.describe();
+		const inputIds = signal.readable.length === 0 ? [] : (ownership.resource(id).formulaOf ?? []);
+		return {
+			id,
+			requestedId: id,
+			signals: [signal],
+			readable: [ALL_TIME],
+			readableOffsetMs: clockOffsetMs ?? 0,
+			storedOffsetMs: clockOffsetMs,
+			describe: async () => undefined,
+			logCopy: (action, details) => {
+				for (const inputId of inputIds) audit.recordCopy(who, ownership.resource(inputId), action, details);
+			},
+		};
 	}
 
 	#resolve(who: Identity, requestedId: string): SensorResource {

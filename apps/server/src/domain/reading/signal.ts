@@ -1,4 +1,4 @@
-import type { ExportedSignal, SamplePage } from "@sensocto/formats";
+import type { BeatCorrection, ExportedSignal, SamplePage } from "@sensocto/formats";
 import { type AttributeType, phrase, SensoctoError, typeOfAttribute } from "@sensocto/protocol";
 import type { historySchema, ResponseBody } from "@sensocto/protocol/schemas";
 import type { Minute } from "../../storage/history/hours/minute-summaries.ts";
@@ -29,6 +29,8 @@ export interface Signal {
 	readonly attributeId: string;
 	/** The times that the caller may read, in order. The first and the last end can be infinite. */
 	readonly readable: readonly TimeRange[];
+	/** Present if the samples are the results of a filter. */
+	readonly filter?: Overview["filter"];
 
 	/** Returns the description. Later calls return the same one. */
 	describe(): Promise<SignalDescription>;
@@ -61,7 +63,8 @@ export interface Signal {
 }
 
 /** The properties of a signal. Its corrections are those that touch a readable time. */
-export interface SignalDescription extends Required<Omit<ExportedSignal, "read">> {
+export interface SignalDescription extends Omit<ExportedSignal, "read"> {
+	readonly corrections: readonly BeatCorrection[];
 	/** The id of the same sensor's signal from which the server derives this one. */
 	readonly derivedFrom: string | null;
 }
@@ -140,6 +143,11 @@ export function fieldIndex(names: readonly string[], name: string | undefined): 
 	if (index !== -1) return index;
 	const received = phrase`the field must be one of ${names.join(", ")}`;
 	throw new SensoctoError("validation_failed", { received });
+}
+
+/** Returns the part of a response that states a signal's filter. It is empty for an unfiltered signal. */
+export function filterOf({ filter }: Signal): Pick<Overview, "filter"> {
+	return filter === undefined ? {} : { filter };
 }
 
 /** Returns the time of a signal's first raw sample within ranges that are in order. */

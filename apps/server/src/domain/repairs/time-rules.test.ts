@@ -59,6 +59,7 @@ const SERVER_TIMES: Record<string, string> = {
 
 /** Columns with durations, or with times relative to a column that has a rule. */
 const RELATIVE: Record<string, string> = {
+	formulas: "every_ms",
 	history_hours: "span_ms",
 	sample_edits: "by_ms",
 	sensor_attribute_chunks: "clock_set_ms dt dt_fraction dt_start dt_step",
@@ -78,6 +79,7 @@ const RECORDS: Record<string, string> = {
 /** JSON columns without the times of stored samples. */
 const OTHER_JSON: Record<string, string> = {
 	audit_log: "changes",
+	formulas: "inputs",
 	imports: "files problems recipe",
 	outbox: "event",
 	past_practice_plans: "plan",

@@ -69,6 +69,7 @@ function sendScene(
 function shown({ viewer, watch: { sensors: order } }: SceneWatcher, directory: Directory): SensorSummary[] {
 	const found: SensorSummary[] = [];
 	for (const sensor of directory.all(viewer.visibleSensors)) {
+		if (sensor.formula_id !== undefined) continue;
 		if (order?.includes(sensor.sensor_id) ?? sensor.hidden !== true) found.push(sensor);
 		if (found.length === SCENE_LIMITS.entities) break;
 	}

@@ -76,6 +76,8 @@ export class Ownership {
 	readonly #owned = new Map<string, Owned>();
 	readonly #byOwner = new SetIndex<string, string>();
 	readonly #publicIds = new Set<string>();
+	readonly #formulas = new Map<string, SensorResource>();
+	readonly #formulasByAuthor = new SetIndex<string, string>();
 	readonly #goneListeners = new ListenerSet<[sensorId: string]>();
 	readonly #ownerListeners = new ListenerSet<[sensorId: string]>();
 	/** Sensor claims whose database write is still pending. They already count towards quotas. */
@@ -174,6 +176,25 @@ export class Ownership {
 		return id !== undefined && this.#owned.has(id) ? [id] : [];
 	}
 
+	/** Adds or replaces the sensor of a formula. */
+	setFormula(formula: SensorResource & { readonly owner: string }): void {
+		this.#formulas.set(formula.id, formula);
+		this.#formulasByAuthor.add(formula.owner, formula.id);
+		this.audience.sensorChanged(formula.id);
+	}
+
+	/** Removes the sensor of a deleted formula. */
+	removeFormula(id: string, authorId: string): void {
+		this.#formulas.delete(id);
+		this.#formulasByAuthor.delete(authorId, id);
+		this.audience.sensorRemoved(id);
+	}
+
+	/** Returns the sensor ids of a person's formulas, or of all. No other list of this class has them. */
+	formulaIds(authorId?: string): Iterable<string> {
+		return authorId === undefined ? this.#formulas.keys() : this.#formulasByAuthor.get(authorId);
+	}
+
 	/** Returns a sensor's entry. Computed and unknown sensors have none. */
 	find(id: string): SensorResource | undefined {
 		return this.#owned.get(id);
@@ -181,7 +202,7 @@ export class Ownership {
 
 	/** Returns a sensor as a resource for permission checks. */
 	resource(id: string): SensorResource {
-		const owned = this.#computed(id) ?? this.#owned.get(id);
+		const owned = this.#computed(id) ?? this.#formulas.get(id) ?? this.#owned.get(id);
 		if (owned !== undefined) return owned;
 		return {
 			kind: "sensor",

@@ -1,5 +1,6 @@
 import { ListenerSet } from "@sensocto/protocol";
 import { listsSignal } from "../../policy/computed-values.ts";
+import { readsAllFormulas } from "../../policy/formulas.ts";
 import { type Sharing, someResumed } from "../../policy/grants.ts";
 import { actorOf, type Identity, personOf, readerOf } from "../../policy/identity.ts";
 import { historyStart, liveStart, may, seesEverything, seesLatest } from "../../policy/may.ts";
@@ -9,6 +10,7 @@ import { type SignalAccess, VisibleSensors } from "../../policy/visible-sensors.
 /** The lookups of `Ownership` that permission checks need. */
 interface Sensors {
 	computedFor(roomId: string): string[];
+	formulaIds(authorId?: string): Iterable<string>;
 	ids(): Iterable<string>;
 	ownedBy(personId: string): string[];
 	publicIds(): Iterable<string>;
@@ -40,9 +42,11 @@ export class SensorAudience {
 
 	/** Returns the live set of sensors that a caller may see, or null if they see everything. Close it after use. */
 	visibleTo(who: Identity): VisibleSensors | null {
-		if (seesEverything(who) && readerOf(who) === null) return null;
+		if (seesEverything(who) && readsAllFormulas(who)) return null;
 		const sensors = this.#sensors;
-		const ids = [...(this.candidatesFor(who) ?? sensors.ids())];
+		// Only formulas are hidden from a caller with full access.
+		const hidable = seesEverything(who) && readerOf(who) === null ? [] : sensors.ids();
+		const ids = [...(this.candidatesFor(who) ?? [...hidable, ...sensors.formulaIds()])];
 		const sees = (id: string): boolean => may(who, "see", sensors.resource(id));
 		const visibleSensors = new VisibleSensors(
 			// An admin also sees the sensors that `Ownership` has no entry for.
@@ -65,7 +69,11 @@ export class SensorAudience {
 		const person = personOf(who);
 		if (person === null || person.role === "admin") return null;
 		const sensors = this.#sensors;
-		const ids = new Set([...sensors.ownedBy(person.id), ...sensors.publicIds()]);
+		const ids = new Set([
+			...sensors.ownedBy(person.id),
+			...sensors.formulaIds(person.id),
+			...sensors.publicIds(),
+		]);
 		for (const room of this.roomsInReach(person.id)) {
 			for (const [id, { leftAt }] of room.sharing) if (leftAt === null) ids.add(id);
 			for (const id of sensors.computedFor(room.id)) ids.add(id);

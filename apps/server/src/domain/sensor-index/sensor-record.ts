@@ -133,6 +133,8 @@ export class SensorRecord {
 	interrupted: Set<string> | undefined;
 	/** False while the sensor may have stored attributes that {@link lastSummary} lacks. */
 	isPastKnown = true;
+	/** Set if the sensor is a formula. It then has no devices or processes, and is never evicted. */
+	formula: Required<Pick<SensorSummary, "formula_id" | "formula_status">> | null = null;
 
 	constructor(id: string, order: number, identity: SensorIdentity) {
 		this.id = id;

@@ -1,7 +1,7 @@
 import type { RangeSpectrum, RangeSummary } from "@sensocto/protocol/schemas";
 import type { TimeRange } from "@sensocto/signals";
 import { clipRanges } from "../../policy/grants.ts";
-import type { Minutes, Signal } from "../reading/signal.ts";
+import { filterOf, type Minutes, type Signal } from "../reading/signal.ts";
 import { spectrumOfRange } from "./range-spectrum.ts";
 import { type Selection, summariseRange } from "./range-summary.ts";
 
@@ -34,7 +34,8 @@ async function measure<Result>(
 ): Promise<Result> {
 	const parts = clipRanges(signal.readable, { from: Math.floor(from), to: Math.floor(to) });
 	const selection = { from, to, parts };
-	return signal.minutes(field, async (minutes) =>
+	const result = await signal.minutes(field, async (minutes) =>
 		derive(await summariseRange(minutes, selection), minutes, selection),
 	);
+	return { ...result, ...filterOf(signal) };
 }

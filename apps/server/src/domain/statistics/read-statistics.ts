@@ -1,6 +1,6 @@
 import { isBodySignal, unitSymbol } from "@sensocto/protocol";
 import type { SignalStatistics } from "@sensocto/protocol/schemas";
-import type { Signal } from "../reading/signal.ts";
+import { filterOf, type Signal } from "../reading/signal.ts";
 import { boundariesOf, type Calendar } from "./calendar.ts";
 import { computePeriods, digitsOf } from "./compute-periods.ts";
 import type { MeterKind } from "./meter-readings.ts";
@@ -48,6 +48,7 @@ export async function readStatistics(signal: Signal, query: StatisticsQuery): Pr
 			every,
 			meter: meter ?? null,
 			max_gap_s: maxGapS,
+			...filterOf(signal),
 			periods: isAngle ? periods.map((period) => ({ ...period, mean: null, integral: null })) : periods,
 		};
 	});

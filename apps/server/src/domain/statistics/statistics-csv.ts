@@ -4,10 +4,11 @@ import type { SignalStatistics } from "@sensocto/protocol/schemas";
 const COLUMNS = ["from", "to", "count", "min", "max", "mean", "sum", "integral", "coverage"] as const;
 const METER_COLUMNS = [...COLUMNS, "increase", "resets", "uncertain"] as const;
 
-/** Returns a table with one row per period. The last column has the signal's unit. */
-export function statisticsCsv({ meter, periods, unit }: SignalStatistics): string {
+/** Returns a table with one row per period. The last columns have the signal's unit, and the filter if there is one. */
+export function statisticsCsv({ filter, meter, periods, unit }: SignalStatistics): string {
 	const columns = meter === null ? COLUMNS : METER_COLUMNS;
-	const unitCell = cellOf(unit ?? "");
-	const rows = periods.map((period) => [...columns.map((column) => period[column] ?? ""), unitCell]);
-	return [[...columns, "unit"], ...rows].map((cells) => `${cells.join(",")}\r\n`).join("");
+	const texts = { unit: unit ?? "", ...(filter && { filter: filter.expression }) };
+	const textCells = Object.values(texts).map((text) => cellOf(text));
+	const rows = periods.map((period) => [...columns.map((column) => period[column] ?? ""), ...textCells]);
+	return [[...columns, ...Object.keys(texts)], ...rows].map((cells) => `${cells.join(",")}\r\n`).join("");
 }

@@ -11,9 +11,11 @@ import { type Base, worker } from "../../part.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { FOR_EVER } from "../../storage/history/removal/affected-series.ts";
 import type { AttentionPart } from "../attention/part.ts";
+import type { FormulasPart } from "../formulas/part.ts";
 import type { MirrorsPart } from "../mirrors/part.ts";
 import type { ReadingPart } from "../reading/part.ts";
 import type { SensorIndexPart } from "../sensor-index/part.ts";
+import type { DeletedSamples } from "../sensor-index/sources.ts";
 import { summarise } from "../sensors/listing/summarise.ts";
 import type { SensorsPart } from "../sensors/part.ts";
 import type { Recipient } from "./alarm-channels.ts";
@@ -35,6 +37,7 @@ interface Dependencies {
 	readonly attention: AttentionPart;
 	readonly cluster: ClusterPart;
 	readonly database: DatabasePart;
+	readonly formulas: FormulasPart;
 	readonly mail: MailPart;
 	readonly mirrors: MirrorsPart;
 	readonly reading: ReadingPart;
@@ -64,6 +67,7 @@ export function thresholdsPart(
 		accounts: { me, onGone, publicUrl, roles, users },
 		attention,
 		database,
+		formulas,
 		imports,
 		mail,
 		reading: { opener },
@@ -99,6 +103,7 @@ export function thresholdsPart(
 		resourceOf: (id) => ownership.resource(id),
 		opener,
 		isDeleted: (id) => deleted.has(id),
+		formulaStatus: (id) => registry.lookup(id)?.formula?.formula_status,
 	});
 	const view = (threshold: Threshold) => {
 		const visible = visiblePart(threshold, access);
@@ -144,16 +149,19 @@ export function thresholdsPart(
 	});
 	// A new role or a ban changes what the owner may see.
 	users.onChange(async (id) => watch.wake(thresholds.of(id)));
-	sensorIndex.sources.onDeleted((samples) => {
+	const forgetSamples = (samples: DeletedSamples): void => {
 		watch.forgetSamples(samples, clock.now());
 		notices.forgetSamples(samples);
-	});
-	imports.sampleListeners.add((sensorId) =>
+	};
+	sensorIndex.sources.onDeleted(forgetSamples);
+	formulas.deletionListeners.add(forgetSamples);
+	const followValues = (sensorId: string): void =>
 		watch.followValues(
 			{ sensorId, attributeId: null, derivedIds: [], fromMs: 0, toMs: FOR_EVER },
 			clock.now(),
-		),
-	);
+		);
+	imports.sampleListeners.add(followValues);
+	formulas.sampleListeners.add(followValues);
 	return parts.make(
 		{
 			statistics: {

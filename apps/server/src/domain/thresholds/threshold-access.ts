@@ -1,4 +1,4 @@
-import { isOutOfReach } from "@sensocto/protocol";
+import { isOutOfReach, type SensorSummary } from "@sensocto/protocol";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 import type { SensorResource } from "../../policy/resources.ts";
@@ -24,10 +24,13 @@ export interface PolicyAccessContext {
 	readonly resourceOf: (sensorId: string) => SensorResource;
 	readonly opener: Pick<SignalOpener, "lastValueFilter">;
 	readonly isDeleted: (sensorId: string) => boolean;
+	/** Returns undefined for a sensor that is no formula. */
+	readonly formulaStatus?: (sensorId: string) => SensorSummary["formula_status"];
 }
 
 /** Returns the access that the policy gives to the owners of thresholds. */
 export function policyAccess({
+	formulaStatus,
 	identityOf,
 	isDeleted,
 	opener,
@@ -37,7 +40,9 @@ export function policyAccess({
 		barrier({ owner, sensorId }) {
 			if (sensorId === "") return "sensor_gone";
 			if (!may(identityOf(owner), "see", resourceOf(sensorId))) return "not_shared";
-			return isDeleted(sensorId) ? "sensor_gone" : null;
+			const status = formulaStatus?.(sensorId);
+			if (status === "input_not_readable") return "not_shared";
+			return status === "input_deleted" || isDeleted(sensorId) ? "sensor_gone" : null;
 		},
 		knowsSensor: ({ owner, sensorId }) => may(identityOf(owner), "see past", resourceOf(sensorId)),
 		sampleFilter: ({ owner, sensorId }) => opener.lastValueFilter(identityOf(owner), sensorId),

@@ -118,6 +118,7 @@ import { upgradeGateOf17Migration } from "./migrations/0600-upgrade-gate.ts";
 import { sharedSignalsMigration } from "./migrations/0610-shared-signals.ts";
 import { sensorNotesMigration } from "./migrations/0635-sensor-notes.ts";
 import { derivedSourcesMigration } from "./migrations/0645-derived-sources.ts";
+import { formulasMigration } from "./migrations/0650-formulas.ts";
 
 /** Migrations by name. */
 export type Migrations = Readonly<
@@ -251,4 +252,5 @@ export const MIGRATIONS: Migrations = {
 	"0610-shared-signals": { ...sharedSignalsMigration, isCompatible: true },
 	"0635-sensor-notes": { ...sensorNotesMigration, isCompatible: true },
 	"0645-derived-sources": { ...derivedSourcesMigration, isCompatible: true },
+	"0650-formulas": { ...formulasMigration, isCompatible: true },
 };

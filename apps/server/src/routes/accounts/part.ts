@@ -81,7 +81,13 @@ export function accountRoutesPart({ clock, config, parts }: Base, server: Server
 		},
 		routes: async (app) => {
 			await viewerRoutes(app, { ownership, viewerTokens: accounts.viewerTokens });
-			await profileRoutes(app, { ...accounts, attendees, ownership, plans: practice.plans });
+			await profileRoutes(app, {
+				...accounts,
+				attendees,
+				ownership,
+				formulas: server.formulas,
+				plans: practice.plans,
+			});
 			rememberRoutes(app, {
 				canRemember,
 				endRevoked,

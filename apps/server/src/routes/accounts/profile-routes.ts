@@ -10,6 +10,7 @@ import { z } from "zod";
 import type { Me } from "../../accounts/me.ts";
 import { person } from "../../accounts/users/person.ts";
 import type { UserStore } from "../../accounts/users/user-store.ts";
+import type { FormulasPart } from "../../domain/formulas/part.ts";
 import type { PracticePlans } from "../../domain/practice/practice-plans.ts";
 import type { Attendees } from "../../domain/recordings/sessions/attendees.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
@@ -25,6 +26,7 @@ interface ProfileRoutesContext {
 	readonly users: UserStore;
 	readonly ownership: Ownership;
 	readonly attendees: Pick<Attendees, "exportOf">;
+	readonly formulas: Pick<FormulasPart, "store" | "view">;
 	readonly plans: Pick<PracticePlans, "exportOf" | "pastOf">;
 	/** Immediately closes the connections whose session or token is no longer valid. */
 	readonly endRevoked: () => Promise<void>;
@@ -173,6 +175,7 @@ export async function profileRoutes(app: TypedApp, context: ProfileRoutesContext
 				practice_plans: await plans.exportOf(account),
 				past_practice_plans: await plans.pastOf(account),
 				attended_sessions: await context.attendees.exportOf(account),
+				formulas: context.formulas.store.of(account).map((each) => context.formulas.view(identity, each)),
 			};
 			const isShown = (id: string): boolean => may(identity, "see past", ownership.resource(id));
 			const recordings = data.recordings.map((each) => ({ ...each, sensors: each.sensors.filter(isShown) }));

@@ -1,10 +1,12 @@
 import { Readable } from "node:stream";
-import { EXPORT_FORMATS, TABLE_FORMATS, WRITERS } from "@sensocto/formats";
+import { EXPORT_FORMATS, FILTERED_FORMATS, TABLE_FORMATS, WRITERS } from "@sensocto/formats";
 import { DAY_MS, LIMITS, SensoctoError } from "@sensocto/protocol";
 import { z } from "zod";
 import type { Exports } from "../../domain/exports/exports.ts";
 import { idList } from "../../infrastructure/id-list.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
+import { untilClosed } from "../../infrastructure/until-closed.ts";
+import { filterParameter, filtersParameter } from "./filter-parameters.ts";
 import { rangeParameters, readRange, sharedOnly } from "./requested-range.ts";
 
 /** Maximum number of sensors per file. */
@@ -38,6 +40,8 @@ const querystring = z.object({
 		.describe(
 			"Aligns the signals in steps of this length, in ms. See [the manual](/help/files#aligned-tables).",
 		),
+	filter: filterParameter,
+	filters: filtersParameter,
 	format: z.enum(EXPORT_FORMATS).default("csv").describe("File format. See [the manual](/help/files)."),
 });
 
@@ -62,7 +66,7 @@ export async function exportRoutes(app: TypedApp, exports: Exports): Promise<voi
 			},
 		},
 		async ({ identity, method, query }, reply) => {
-			const { attributes, format, sensors } = query;
+			const { attributes, filter, filters, format, sensors } = query;
 			const range = readRange(query);
 			if (sensors.length === 0) throw new SensoctoError("validation_failed", { received: "no sensors" });
 			const labels = query.participants?.split(",");
@@ -72,16 +76,23 @@ export async function exportRoutes(app: TypedApp, exports: Exports): Promise<voi
 				throw new SensoctoError("validation_failed", {
 					received: `every_ms needs one of the formats ${TABLE_FORMATS.join(", ")}`,
 				});
+			if ((filter ?? filters) !== undefined && !FILTERED_FORMATS.includes(format))
+				throw new SensoctoError("validation_failed", {
+					received: `a filter needs one of the formats ${FILTERED_FORMATS.join(", ")}`,
+				});
 			const content = await exports.write(identity, {
 				sensorIds: [...new Set(sensors)],
 				participants: new Map(sensors.map((id, index) => [id, labels?.[index]])),
 				attributeIds: attributes,
+				filter,
+				filters,
 				format,
 				range,
 				everyMs: query.every_ms,
 				isCorrected: query.beats === "corrected",
 				keepsDetails: query.details === "keep",
 				isCheck: method === "HEAD",
+				abort: untilClosed(reply),
 			});
 			const { contentType, extension } = WRITERS[format];
 			const subject = sensors.length === 1 ? sensors[0]! : `${sensors.length}-sensors`;

@@ -1,7 +1,10 @@
 import { SensoctoError } from "@sensocto/protocol";
+import type { FastifyReply } from "fastify";
 import type { SystemLoad } from "../../domain/load/system-load.ts";
+import { filtered } from "../../domain/reading/computed/filtered-signal.ts";
 import type { Signal } from "../../domain/reading/signal.ts";
 import type { SignalOpener } from "../../domain/reading/signal-opener.ts";
+import { untilClosed } from "../../infrastructure/until-closed.ts";
 import type { Identity } from "../../policy/identity.ts";
 
 /** Retry delay for a history request that was rejected because memory is low, in s. */
@@ -9,15 +12,28 @@ const MEMORY_RETRY_S = 10;
 
 export interface HistoryAccessContext {
 	readonly load: SystemLoad;
+	readonly now: () => number;
 	readonly opener: SignalOpener;
 }
 
-/** Opens the signal that a route names. @throws SensoctoError `memory_short`, and the errors of {@link SignalOpener.open} */
-export function requestedSignal(
-	{ load, opener }: HistoryAccessContext,
-	who: Identity,
-	{ attribute, id }: { attribute: string; id: string },
+/** A request that reads one signal. */
+export interface SignalRequest {
+	readonly identity: Identity;
+	readonly params: { readonly attribute: string; readonly id: string };
+	readonly query: { readonly filter?: string | undefined };
+}
+
+/**
+ * Opens the signal that a route names, with the requested filter. A computation stops when the client leaves.
+ * @throws SensoctoError `memory_short`, and the errors of {@link SignalOpener.open} and {@link filtered}
+ */
+export async function requestedSignal(
+	{ load, now, opener }: HistoryAccessContext,
+	{ identity, params, query }: SignalRequest,
+	reply: Pick<FastifyReply, "raw">,
 ): Promise<Signal> {
 	if (load.memoryCritical) throw new SensoctoError("memory_short", { retry_after: MEMORY_RETRY_S });
-	return opener.open(who, id, attribute);
+	const abort = untilClosed(reply);
+	const signal = await opener.open(identity, params.id, params.attribute, abort);
+	return query.filter === undefined ? signal : filtered(signal, query.filter, { abort, nowMs: now() });
 }

@@ -1,13 +1,14 @@
 import { SPECTRUM_LIMITS } from "@sensocto/protocol";
 import { rangeSpectrumSchema, rangeSummarySchema } from "@sensocto/protocol/schemas";
+import type { FastifyReply } from "fastify";
 import { z } from "zod";
 import type { Signal } from "../../domain/reading/signal.ts";
 import type { StatisticsPart } from "../../domain/statistics/part.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
-import type { Identity } from "../../policy/identity.ts";
+import { filterParameter } from "../history/filter-parameters.ts";
 import { preciseInstant } from "../history/instant.ts";
 import { checkRange, sharedOnly } from "../history/requested-range.ts";
-import { type HistoryAccessContext, requestedSignal } from "./history-access.ts";
+import { type HistoryAccessContext, requestedSignal, type SignalRequest } from "./history-access.ts";
 import { historyParams } from "./sensor-routes.ts";
 
 const querystring = z.object({
@@ -16,6 +17,7 @@ const querystring = z.object({
 	),
 	to: preciseInstant.describe("End of the range. Both ends are included."),
 	field: z.string().max(64).optional().describe("A field of a vector. Default: the first."),
+	filter: filterParameter,
 	shared_only: sharedOnly,
 });
 
@@ -31,18 +33,16 @@ interface MeasureRoutesContext extends HistoryAccessContext {
 	readonly statistics: StatisticsPart;
 }
 
-interface MeasureRequest {
-	readonly identity: Identity;
-	readonly params: z.infer<typeof historyParams>;
+interface MeasureRequest extends SignalRequest {
 	readonly query: z.infer<typeof querystring>;
 }
 
 /** Registers the routes that measure a time range of a signal. */
 export function measureRoutes(app: TypedApp, context: MeasureRoutesContext): void {
 	const { readSpectrum, readSummary } = context.statistics;
-	const open = ({ identity, params, query }: MeasureRequest): Promise<Signal> => {
-		checkRange(query.from, query.to);
-		return requestedSignal(context, identity, params);
+	const open = (request: MeasureRequest, reply: Pick<FastifyReply, "raw">): Promise<Signal> => {
+		checkRange(request.query.from, request.query.to);
+		return requestedSignal(context, request, reply);
 	};
 	const config = { permission: "sensor:see past", audit: { inHandler: "read history" } } as const;
 	const common = {
@@ -62,7 +62,7 @@ export function measureRoutes(app: TypedApp, context: MeasureRoutesContext): voi
 				response: { 200: rangeSummarySchema },
 			},
 		},
-		async (request) => readSummary(await open(request), request.query),
+		async (request, reply) => readSummary(await open(request, reply), request.query),
 	);
 
 	app.get(
@@ -76,6 +76,6 @@ export function measureRoutes(app: TypedApp, context: MeasureRoutesContext): voi
 				response: { 200: rangeSpectrumSchema },
 			},
 		},
-		async (request) => readSpectrum(await open(request), request.query, request.query.segment),
+		async (request, reply) => readSpectrum(await open(request, reply), request.query, request.query.segment),
 	);
 }

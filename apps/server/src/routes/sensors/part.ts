@@ -7,6 +7,7 @@ import type { Base, Part } from "../../part.ts";
 import type { ServerParts } from "../server-parts.ts";
 import { alertRoutes } from "./alert-routes.ts";
 import { displayRoutes } from "./display-routes.ts";
+import { formulaRoutes } from "./formula-routes.ts";
 import { linkRoutes } from "./link-routes.ts";
 import { mapRoutes } from "./map-routes.ts";
 import { measureRoutes } from "./measure-routes.ts";
@@ -34,6 +35,7 @@ export function sensorRoutesPart({ clock, config, parts }: Base, server: ServerP
 	const tests = cluster.attemptCounter("alarm tests", ALARM_TESTS_PER_MINUTE, 60_000);
 	const { sockets: maxConnections } = connectionLimits(openFileLimit(), config.settings);
 	const { opener } = server.reading;
+	const now = (): number => clock.now();
 	return parts.make({
 		routes: async (app) => {
 			mapRoutes(app, config.settings.MAP_TILES ?? null);
@@ -54,12 +56,12 @@ export function sensorRoutesPart({ clock, config, parts }: Base, server: ServerP
 				load: load.load,
 				audit: audit.log,
 				opener,
-				now: () => clock.now(),
+				now,
 				clockOffsets: (id) => clockOffsets(registry.lookup(id), clock.now()),
 				older: new OlderSensors({ audience, ownership, registry, stored }),
 				sensorStore: { find: (ids) => sensorRemovals.stored(ids) },
 			});
-			const statisticsContext = { me, opener, load: load.load, statistics: server.statistics };
+			const statisticsContext = { me, now, opener, load: load.load, statistics: server.statistics };
 			await statisticsRoutes(app, statisticsContext);
 			measureRoutes(app, statisticsContext);
 			noteRoutes(app, { annotations, me, ownership, store, sessions: server.sessions.sessions });
@@ -70,6 +72,11 @@ export function sensorRoutesPart({ clock, config, parts }: Base, server: ServerP
 				idResolver,
 				tests,
 				unitOf: (sensorId, attributeId) => unitOfLimits(registry.lookup(sensorId), attributeId),
+				account: (who) => me.account(who),
+			});
+			formulaRoutes(app, {
+				formulas: server.formulas,
+				thresholds: thresholds.thresholds,
 				account: (who) => me.account(who),
 			});
 			await repairRoutes(app, repairs.repairs);

@@ -20,6 +20,7 @@ import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 import type { AuditLog } from "../../storage/audit/audit-log.ts";
 import type { SensorStore } from "../../storage/history/sensor-store.ts";
+import { filterParameter } from "../history/filter-parameters.ts";
 import { instant } from "../history/instant.ts";
 import { checkRange, sharedOnly } from "../history/requested-range.ts";
 import { type HistoryAccessContext, requestedSignal } from "./history-access.ts";
@@ -29,7 +30,6 @@ interface SensorRoutesContext extends HistoryAccessContext {
 	readonly sensorStore: Pick<SensorStore, "find">;
 	readonly older: OlderSensors;
 	readonly directory: Ref<SensorsStateAgent>;
-	readonly now: () => number;
 	readonly audience: Pick<SensorAudience, "visibleTo">;
 	readonly ownership: Pick<Ownership, "ids" | "resource">;
 	readonly audit: Pick<AuditLog, "recordAdminAccess">;
@@ -78,6 +78,7 @@ const historyQuery = z.object({
 	extremes: flag.describe("With `true`, a downsampled vector keeps the minimum and maximum of each field."),
 	neighbours: flag.describe("With `true`, the points include the nearest sample before and after the range."),
 	outages: flag.describe("With `true`, the response has `outages`."),
+	filter: filterParameter,
 	shared_only: sharedOnly,
 });
 
@@ -228,7 +229,7 @@ export async function sensorRoutes(app: TypedApp, context: SensorRoutesContext):
 				response: { 200: historySchema },
 			},
 		},
-		async (request) => {
+		async (request, reply) => {
 			const { id } = request.params;
 			const {
 				extremes,
@@ -239,7 +240,7 @@ export async function sensorRoutes(app: TypedApp, context: SensorRoutesContext):
 			} = request.query;
 			const { from, to } = defaultRange(range, context.now(), context.clockOffsets(id));
 			checkRange(from, to);
-			const signal = await requestedSignal(context, request.identity, request.params);
+			const signal = await requestedSignal(context, request, reply);
 			const points = { maxPoints, keepsExtremes: extremes, acceptsFallback: true };
 			const overview = await signal.overview({ from, to }, points);
 			const answer = await signal.neighbours(overview, { maxPoints, neighbours, outages });

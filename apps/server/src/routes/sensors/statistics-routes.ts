@@ -5,6 +5,7 @@ import type { Me } from "../../accounts/me.ts";
 import type { StatisticsPart } from "../../domain/statistics/part.ts";
 import { statisticsCsv } from "../../domain/statistics/statistics-csv.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
+import { filterParameter } from "../history/filter-parameters.ts";
 import { sharedOnly } from "../history/requested-range.ts";
 import { type HistoryAccessContext, requestedSignal } from "./history-access.ts";
 import { historyParams } from "./sensor-routes.ts";
@@ -44,6 +45,7 @@ const querystring = z.object({
 		.max(MAX_GAP_S)
 		.optional()
 		.describe("A longer interval between samples is a gap. Default: 7200, or 60 for signals of the body."),
+	filter: filterParameter,
 	format: z.enum(["json", "csv"]).default("json"),
 	shared_only: sharedOnly,
 });
@@ -72,7 +74,7 @@ export async function statisticsRoutes(app: TypedApp, context: StatisticsRoutesC
 		async ({ identity, params, query }, reply) => {
 			checkDates(query.from, query.to);
 			const zone = query.zone ?? (await context.me.timeZone(identity));
-			const signal = await requestedSignal(context, identity, params);
+			const signal = await requestedSignal(context, { identity, params, query }, reply);
 			const statistics = await readStatistics(signal, { ...query, zone, maxGapS: query.max_gap_s });
 			if (query.format === "json") return statistics;
 			const name = [params.id, signal.attributeId, query.from, query.to].join("_").replace(/[^\w-]/g, "-");

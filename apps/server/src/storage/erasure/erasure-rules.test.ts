@@ -20,6 +20,7 @@ const DELETED_WITH_ROW: Record<string, string> = {
 	connector_sensor_types: "sensor_type",
 	connectors: "external_id connector_type",
 	sensor_recipes: "recipe",
+	formulas: "name expression unit",
 	given_names: "attribute_id color unit attribute_type",
 	guests: "id name devices former_names key_hashes network_hash replaced_key_hashes restricted_to",
 	imported_recordings: "fingerprint",

@@ -54,6 +54,12 @@ export const ERASURE_RULES = {
 				raised_value = null, raised_state = null, pending = null, state_version = state_version + 1
 			where sensor_id = any($1)`,
 		"threshold_arrivals.sensor_id": DELETE,
+		// The formula remains, and must not read a later sensor with the same id. See `FormulaStore.forget`.
+		"formulas.inputs": `update formulas set inputs = (
+				select jsonb_agg(case when input ->> 'sensorId' = any($1)
+					then input || '{"sensorId": "", "attributeId": "", "field": null, "unit": null}' else input end order by n)
+				from jsonb_array_elements(inputs) with ordinality as each (input, n))
+			where jsonb_path_query_array(inputs, '$[*].sensorId') ?| $1`,
 		"room_sensors.sensor_id": DELETE,
 		"sensor_grants.sensor_id": DELETE,
 		"practice_plans.sensor_id": DELETE,

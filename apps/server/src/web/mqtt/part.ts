@@ -7,7 +7,7 @@ import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
 import { connectionLimits, openFileLimit } from "../../infrastructure/connection-limits.ts";
 import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { type Base, type Upgrades, worker } from "../../part.ts";
-import { type Identity, OPEN } from "../../policy/identity.ts";
+import type { Identity } from "../../policy/identity.ts";
 import type { DevicesPart } from "../devices/part.ts";
 import type { LiveValuesPart } from "../live-values/part.ts";
 import type { PayloadsPart } from "../payloads/part.ts";
@@ -89,7 +89,7 @@ export function mqttPart(
 			published: settings.MQTT_BROKER_PUBLISH,
 			discoveryPrefix: settings.MQTT_BROKER_DISCOVERY,
 			// The configuration allows a missing token only in open mode.
-			identify: async () => (token === undefined ? OPEN : authenticator.identify(token)),
+			identify: async () => (token === undefined ? authenticator.local : authenticator.identify(token)),
 		});
 
 	const isListening = (port ?? tlsPort) !== undefined;

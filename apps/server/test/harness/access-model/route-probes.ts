@@ -23,6 +23,9 @@ export interface ProbeResult extends Probe {
 
 type Values = Record<string, unknown>;
 
+/** An expression whose results are markers, and whose window reaches into the preceding step. */
+export const MARKER_WINDOW = "highest(x, 2s)";
+
 const UNKNOWN_ID = "0192d3f0-0000-7000-8000-000000000000";
 
 /** Secondary probes are the majority, so each of them is sent only at every so many steps. */
@@ -53,6 +56,8 @@ export interface Subjects {
 	readonly instants: readonly number[];
 	/** The steps of aligned tables, in ms. The marker test has none, because a mean of markers could be another marker. */
 	readonly stepsMs?: readonly number[];
+	/** An expression in `x` for the history. */
+	readonly filter: string;
 }
 
 /** Returns the sensors in an order that changes with the step, so that each of them is paired with every other in turn. */
@@ -76,6 +81,7 @@ const subjectsOf = (world: World): Subjects => ({
 	from: world.stepTimes[0]!,
 	to: Date.now(),
 	instants: world.stepTimes.slice(-2, -1),
+	filter: MARKER_WINDOW,
 });
 
 /**
@@ -110,7 +116,12 @@ function candidates(subjects: Subjects): Record<string, readonly unknown[]> {
 		...all("every_ms", subjects.stepsMs ?? []),
 		...all("from", [subjects.from]),
 		...all("to at", [subjects.to]),
-		...all(HISTORY, [{}, { ...forPlots, max_points: 4 }, ...instants]),
+		...all(HISTORY, [
+			{},
+			{ ...forPlots, max_points: 4 },
+			{ ...forPlots, filter: subjects.filter },
+			...instants,
+		]),
 		// A meter reads the most samples and has every value, so one query is enough.
 		...all(STATISTICS, [
 			{ from: dateOf(subjects.from), to: dateOf(subjects.to), zone: "UTC", meter: "lifetime" },
@@ -118,7 +129,7 @@ function candidates(subjects: Subjects): Record<string, readonly unknown[]> {
 		// Ends a streaming response.
 		...all("duration_s", [0.02]),
 		// The test creates nothing that these parameters could name.
-		...all("imports/:id removal edit annotation attached correction guest/:id", [UNKNOWN_ID]),
+		...all("formulas/:id imports/:id removal edit annotation attached correction guest/:id", [UNKNOWN_ID]),
 		...all("hash", ["0".repeat(64)]),
 		...all("file", [`${"0".repeat(64)}.mp3`]),
 		...all("* name token secret type scenario after", ["unknown"]),

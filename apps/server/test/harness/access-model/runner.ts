@@ -16,6 +16,7 @@ import {
 	checkSession,
 	checkTickets,
 } from "./expected-access.ts";
+import { checkFormula } from "./formula-probes.ts";
 import { sendAfterGuessLimit } from "./guess-limit.ts";
 import { Listener } from "./listener.ts";
 import { LOCAL } from "./model.ts";
@@ -139,6 +140,7 @@ export class Runner {
 		expect(await probeRoutes(world, name)).toEqual([]);
 		if (world.model.isAdmin(name)) await checkFullAccess(world, name);
 		await checkSensors(world, name);
+		await checkFormula(world, name);
 		await checkSession(world, name);
 		await checkPractice(world, name);
 		for (const person of NAMES) await checkPhonePractice(world, name, person);

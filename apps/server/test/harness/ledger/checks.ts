@@ -48,6 +48,32 @@ export async function checkExport({ ledger, rig, sensorId }: Device): Promise<vo
 	for (const [sample, { time }] of found) Object.assign(sample, { time, slackMs: STORED_SLACK_MS });
 }
 
+/** A formula that repeats its input has the visible samples of that signal, whichever edits they have had. */
+export async function checkFormula({ ledger, rig, sensorId }: Device): Promise<void> {
+	const signal = ledger.visible.at(-1)?.signal;
+	if (signal === undefined) return;
+	const inputs = { x: { sensor_id: sensorId, attribute_id: signal, max_gap_s: 1, rate_hz: null } };
+	const { formula } = await rig.owner.ok("POST", "/api/formulas", { name: "Same", expression: "x", inputs });
+	const range = `from=0&to=${Date.now() + 30 * DAY_MS}`;
+	const text: string = await rig.owner.ok(
+		"GET",
+		`/api/export?format=ndjson&sensors=${formula.sensor_id}&${range}`,
+	);
+	await rig.owner.ok("DELETE", `/api/formulas/${formula.id}`);
+	const rows = text
+		.trim()
+		.split("\n")
+		.map((line) => JSON.parse(line))
+		.filter(({ payload }) => typeof payload === "number")
+		.map((line): Row => ({ signal, time: line.timestamp, value: line.payload }));
+	match(
+		"a formula",
+		ledger.visible.filter((sample) => sample.signal === signal),
+		rows,
+		() => [1, 1],
+	);
+}
+
 /** The SQL view has each visible sample that is not archived. It may have a row for each copy that the device sent, and for each replaced point. */
 export async function checkView({ ledger, rig, sensorId }: Device): Promise<void> {
 	type Series = { signal: Signal; rows: [number, number][]; archived: number[] };

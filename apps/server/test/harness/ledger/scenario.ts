@@ -6,6 +6,7 @@ import { CHANNEL_WAYS } from "./channel-ways.ts";
 import {
 	checkClock,
 	checkExport,
+	checkFormula,
 	checkLastValues,
 	checkReport,
 	checkStatistics,
@@ -191,6 +192,7 @@ export class Scenario implements Device {
 			// The export waits until the accepted samples are in the database.
 			await checkExport(this);
 			await checkView(this);
+			await checkFormula(this);
 			await checkStatistics(this);
 			await checkLastValues(this);
 			await checkClock(this);

@@ -63,6 +63,7 @@ export class TwinRun {
 	readonly #routes: readonly Route[];
 	readonly #startMs: number;
 	readonly #devices = new Map<string, RawSocket>();
+	readonly #formulaIds: string[] = [];
 	#reader!: Caller;
 	#viewer: RawSocket | undefined;
 	#mqtt: MqttSubscriber | undefined;
@@ -143,6 +144,19 @@ export class TwinRun {
 	async setAlarm(): Promise<void> {
 		const threshold = { attribute_id: "temperature", above: ALARM_LIMIT, mail: true, pause_s: 1 };
 		await this.request(this.ann, "POST", "/api/me/thresholds", { ...threshold, sensor_id: this.sensorId });
+	}
+
+	/** Lets Ann save a formula with an alarm, whose window spans a pause of Zoe's temperature. */
+	async saveFormula(): Promise<void> {
+		const inputs = { x: { sensor_id: this.sensorId, attribute_id: "temperature" } };
+		const body = { name: "Mean", expression: "mean(x, 20s)", inputs };
+		const { formula } = await this.request(this.ann, "POST", "/api/formulas", body);
+		this.#formulaIds.push(formula.sensor_id);
+		const threshold = { attribute_id: "value", above: ALARM_LIMIT, mail: true, pause_s: 1 };
+		await this.request(this.ann, "POST", "/api/me/thresholds", {
+			...threshold,
+			sensor_id: formula.sensor_id,
+		});
 	}
 
 	/** Connects Zoe's device again, with further join parameters. */
@@ -232,6 +246,7 @@ export class TwinRun {
 			from: this.#startMs,
 			to: this.now + 600_000,
 			instants: [Math.round((this.#startMs + this.now) / 2), this.now],
+			filter: "mean(x, 30s)",
 		};
 		const attributes = [...new Set([...own, ...SECRET_SIGNALS])].sort();
 		const ofSignals = this.#routes.filter(({ url }) => url.includes(":attribute"));
@@ -247,6 +262,7 @@ export class TwinRun {
 				sensors: [`sync:${this.room.id}`],
 				attributes: ["breathing_sync", "hrv_sync"],
 			}),
+			...probesOf(ofSignals, { ...common, sensors: this.#formulaIds, attributes: ["value"] }),
 		];
 		// Bob's sensor is the same in both runs.
 		const isAboutBob = (path: string): boolean => path.includes(this.#bobsId) && !path.includes("%2C");

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import type { JsonValue } from "../../json.ts";
+import { formulaSchema } from "./formula-responses.ts";
 import { messageMappingSchema } from "./message-responses.ts";
 import { storedPlanSchema } from "./plan-responses.ts";
 import { timeSchema } from "./response.ts";
@@ -125,6 +126,7 @@ export const personExportSchema = z.object({
 		.array(z.string())
 		.optional()
 		.describe("The ids of the meetings that the user has joined."),
+	formulas: z.array(formulaSchema).optional(),
 	message_mappings: z.array(messageMappingSchema.omit({ scope: true })),
 	thresholds: z.array(
 		z.object({

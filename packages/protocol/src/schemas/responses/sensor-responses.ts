@@ -2,6 +2,7 @@ import { z } from "zod";
 import { HISTORY_GAP_REASONS } from "../../history-gap.ts";
 import type { JsonValue } from "../../json.ts";
 import { backpressureConfigSchema } from "../backpressure-schema.ts";
+import { appliedFilter } from "./applied-filter.ts";
 import { timeSchema } from "./response.ts";
 
 const instant = z.int().describe("Milliseconds since 1970.");
@@ -45,6 +46,11 @@ export const timeCorrectionSchema = z.object({
 			"The amount that is added. For `same_timestamp`, the largest so far, or null for heartbeats, which are spaced by their own intervals.",
 		),
 });
+
+/** Whether a formula has values, or else the reason. */
+export const formulaStatusSchema = z
+	.enum(["ok", "input_deleted", "input_not_readable", "unit_changed", "rate_changed"])
+	.describe("`ok`, or the reason why the formula has no values.");
 
 /** Summary of a sensor for lists and tiles. */
 export const sensorSummarySchema = z.object({
@@ -108,6 +114,8 @@ export const sensorSummarySchema = z.object({
 		),
 	color,
 	hidden: z.boolean().optional().describe("Whether the sensor is hidden from lists. Absent means false."),
+	formula_id: z.string().optional().describe("Present if the sensor is one of the caller's formulas."),
+	formula_status: formulaStatusSchema.optional(),
 	attributes: z.array(attributeSummarySchema),
 });
 
@@ -168,14 +176,7 @@ export const historySchema = z.object({
 		.literal(true)
 		.optional()
 		.describe("Set if the range has more samples than one request can read, so the result is partial."),
-	filter: z
-		.object({
-			expression: z.string(),
-			rate_hz: z.number().nullable().describe("Null unless the signal is evenly sampled at 1 Hz or more."),
-			max_gap_s: z.number().describe("Time for which a sample holds. A filter restarts after a longer gap."),
-		})
-		.optional()
-		.describe("The requested filter, and the sampling that it assumes. Neither depends on the range."),
+	filter: appliedFilter,
 	missing_inputs: z
 		.array(z.object({ input: z.string(), from: z.number(), to: z.number() }))
 		.optional()

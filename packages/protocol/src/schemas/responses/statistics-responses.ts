@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { appliedFilter } from "./applied-filter.ts";
 
 const value = z.number().nullable();
 
@@ -31,6 +32,7 @@ export const signalStatisticsSchema = z.object({
 	every: z.enum(["hour", "day", "month"]),
 	meter: z.enum(["lifetime", "resetting"]).nullable(),
 	max_gap_s: z.number(),
+	filter: appliedFilter,
 	periods: z.array(statisticsPeriodSchema),
 });
 
@@ -49,6 +51,7 @@ export const rangeSummarySchema = z.object({
 	max: value,
 	mean: value.describe("Each sample has the same weight."),
 	exact: z.boolean().describe("False if samples have expired. Only their whole minutes are then included."),
+	filter: appliedFilter,
 });
 
 /** See {@link rangeSummarySchema}. */
@@ -70,6 +73,7 @@ export const rangeSpectrumSchema = z.object({
 		})
 		.nullable()
 		.describe("Equals `scipy.signal.welch(x, fs=rate_hz, nperseg=segment)`. Null if there is a problem."),
+	filter: appliedFilter,
 });
 
 /** See {@link rangeSpectrumSchema}. */

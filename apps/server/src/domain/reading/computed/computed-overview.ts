@@ -144,6 +144,7 @@ class ResultGaps {
 	/** Adds a block, which lies within one readable range. A vector is known if any field is. */
 	add({ times, values }: Block): void {
 		for (; this.#readable[this.#part]!.to + 1 <= times[0]!; this.#part++) this.#isInterrupted = true;
+		if (!values.includes(Number.NaN)) return this.#addKnown(times);
 		const stride = values.length / times.length;
 		for (let row = 0; row < times.length; ) {
 			const start = row;

@@ -107,7 +107,11 @@ it("gives the same results for any range and any page size", () =>
 			});
 			const whole = await rowsOf(signal, ALL_TIME);
 			expect(whole.some(([, value]) => Number.isFinite(value))).toBe(true);
-			expect(await signal.extent()).toEqual({ from: whole[0][0], to: whole.at(-1)[0] });
+			const extent = await signal.extent();
+			expect(extent.from).toBe(whole[0][0]);
+			expect(whole.map(([time]) => time)).toContain(extent.to);
+			// The slowest input has a sample every 10 s, and an offset of up to 3 s.
+			expect(Math.abs(extent.to - at(SECONDS))).toBeLessThan(15_000);
 			for (let run = 0; run < 6; run++) {
 				const from = at(-10) + rng.int(0, 1_000 * SECONDS);
 				const to = from + rng.int(0, 120_000);

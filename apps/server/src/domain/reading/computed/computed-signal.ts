@@ -47,11 +47,13 @@ export class ComputedSignal implements Signal {
 		return this.#description;
 	}
 
+	/** Ends with the inputs' last sample, although windows and expiries have later results. */
 	async extent(): Promise<TimeRange | null> {
 		const fields = columnsOf(this.#description).slice(0, 1);
 		const first = await this.#results.first(ALL_TIME, fields);
 		if (first === undefined) return null;
-		const last = (await this.#results.last(ALL_TIME, fields)) ?? first;
+		const to = (await this.#results.lastSampleTime(ALL_TIME)) ?? ALL_TIME.to;
+		const last = (await this.#results.last({ from: ALL_TIME.from, to }, fields)) ?? first;
 		return { from: Math.floor(first.times[0]!), to: Math.ceil(last.times[0]!) };
 	}
 

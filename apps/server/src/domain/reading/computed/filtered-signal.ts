@@ -39,7 +39,7 @@ export async function filtered(
 		abort,
 		formula,
 		// Corrections of heartbeats apply to the stored intervals only.
-		description: { ...stored, corrections: [] },
+		description: { ...stored, filter: expression, precision: 64, corrections: [] } as const,
 		inputs: new Map([["x", { signal }]]),
 		nowMs: nowMs - (stored.clockOffsetMs ?? 0),
 	};
@@ -48,13 +48,13 @@ export async function filtered(
 
 /** Its overview states the filter, and has the clock offset and the reasons for gaps of the stored signal. */
 class FilteredSignal extends ComputedSignal {
+	readonly filter: Filter;
 	readonly #stored: Signal;
-	readonly #filter: Filter;
 
 	constructor(opening: ComputedOpening, stored: Signal, filter: Filter) {
 		super(opening);
 		this.#stored = stored;
-		this.#filter = filter;
+		this.filter = filter;
 	}
 
 	override async overview(range: TimeRange, options: OverviewOptions): Promise<Overview> {
@@ -68,6 +68,6 @@ class FilteredSignal extends ComputedSignal {
 			return reason === undefined ? gap : { ...gap, reason };
 		});
 		const clockOffsetMs = stored.clock_offset_ms ?? overview.clock_offset_ms;
-		return { ...overview, gaps, clock_offset_ms: clockOffsetMs, filter: this.#filter };
+		return { ...overview, gaps, clock_offset_ms: clockOffsetMs, filter: this.filter };
 	}
 }

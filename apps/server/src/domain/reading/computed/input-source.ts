@@ -94,7 +94,7 @@ function numbersOf({ times, values }: SamplePage, index: number): Float64Array {
 }
 
 /** On and open count as 1, and off and closed as 0. Any other text is unknown. */
-function numberOf(value: unknown): number {
+export function numberOf(value: unknown): number {
 	const state = readSwitch(value);
 	if (state === undefined) return readNumber(value) ?? Number.NaN;
 	return state === "on" || state === "open" ? 1 : 0;

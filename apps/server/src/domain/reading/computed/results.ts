@@ -77,18 +77,25 @@ export class Results {
 
 	/** Returns the time of the last result in a range, with its values. It computes only those after the last sample. */
 	async last(range: TimeRange, fields: ReadOptions["fields"]): Promise<Block | undefined> {
-		const { everyMs, lead } = this.formula;
+		const { everyMs } = this.formula;
+		const sampleMs = await this.lastSampleTime(range);
+		if (sampleMs === undefined) return undefined;
+		const from = Math.max(range.from, Math.floor(sampleMs - 1 - (everyMs ?? 0)));
+		let last: Block | undefined;
+		for await (const block of this.read({ from, to: range.to }, { fields })) last = block;
+		return last && rows(last, last.times.length - 1, last.times.length);
+	}
+
+	/** Returns the time of the last sample up to the end of a range that gives a result, to within a millisecond. */
+	async lastSampleTime(range: TimeRange): Promise<number | undefined> {
+		const { lead } = this.formula;
 		const inputs = lead === null ? [...this.inputs.values()] : [this.inputs.get(lead.name)!];
 		let sampleMs = Number.NEGATIVE_INFINITY;
 		for (const input of inputs) {
 			const time = await lastSampleTime(input.signal, onInputClock(input, { ...range, from: ALL_TIME.from }));
 			if (time !== undefined) sampleMs = Math.max(sampleMs, time + offsetOf(input));
 		}
-		if (sampleMs === Number.NEGATIVE_INFINITY) return undefined;
-		const from = Math.max(range.from, Math.floor(sampleMs - 1 - (everyMs ?? 0)));
-		let last: Block | undefined;
-		for await (const block of this.read({ from, to: range.to }, { fields })) last = block;
-		return last && rows(last, last.times.length - 1, last.times.length);
+		return sampleMs === Number.NEGATIVE_INFINITY ? undefined : sampleMs;
 	}
 
 	/** Ends a range at the current time, or at the inputs' last sample if a device's clock is ahead. */

@@ -33,7 +33,8 @@ export class UnknownTimes {
 			}
 			if (time > knownUntil) this.#record(this.#found, knownUntil, time);
 			if (time >= hiddenFrom) hiddenFrom = this.#endOfPart(time);
-			knownUntil = Math.min(time + holdMs, hiddenFrom);
+			// `Math.min` would double the time of this loop.
+			knownUntil = time + holdMs < hiddenFrom ? time + holdMs : hiddenFrom;
 		}
 		this.#knownUntil = knownUntil;
 	}

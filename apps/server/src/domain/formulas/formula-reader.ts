@@ -1,0 +1,99 @@
+import { NUMERIC, SensoctoError } from "@sensocto/protocol";
+import type { Clock } from "@sensocto/supervision";
+import type { Identity } from "../../policy/identity.ts";
+import { ComputedSignal } from "../reading/computed/computed-signal.ts";
+import type { ComputedInput } from "../reading/computed/input-source.ts";
+import type { Signal, SignalDescription } from "../reading/signal.ts";
+import type { OpenFormula, SignalOpener } from "../reading/signal-opener.ts";
+import { EmptySignal } from "./empty-signal.ts";
+import type { FormulaStatuses } from "./formula-statuses.ts";
+import type { FormulaStore } from "./formula-store.ts";
+import {
+	compile,
+	type Definition,
+	type Draft,
+	inputSensorIds,
+	RESULT_ID,
+	resultRateHz,
+} from "./saved-formula.ts";
+
+/** The inputs of a formula, opened for one caller. */
+export interface OpenedInputs {
+	readonly inputs: ReadonlyMap<string, ComputedInput>;
+	/** Server time minus the time of the results, in ms. Null while unknown. */
+	readonly clockOffsetMs: number | null;
+}
+
+/** Dependencies of {@link FormulaReader}. */
+export interface FormulaReaderContext {
+	readonly clock: Clock;
+	readonly opener: Pick<SignalOpener, "open">;
+	readonly statuses: Pick<FormulaStatuses, "check">;
+	readonly store: Pick<FormulaStore, "ofSensor">;
+}
+
+/** Opens formulas as signals. Each input is opened for the caller, which checks the permissions and writes the audit log. */
+export class FormulaReader {
+	readonly #context: FormulaReaderContext;
+
+	constructor(context: FormulaReaderContext) {
+		this.#context = context;
+	}
+
+	readonly open: OpenFormula = async (who, sensorId, abort) => {
+		const { statuses, store } = this.#context;
+		const formula = store.ofSensor(sensorId);
+		if (formula === undefined) throw new SensoctoError("sensor_not_found", { sensor_id: sensorId });
+		const { input } = await statuses.check(formula);
+		if (input !== null) return new EmptySignal(describe(formula, null), input);
+		return this.compute(who, formula, abort);
+	};
+
+	/** Returns the results of a formula, which need not be saved. @throws SensoctoError those of {@link openInputs} */
+	async compute(who: Identity, draft: Draft & { sensorId: string }, abort?: AbortSignal): Promise<Signal> {
+		const { clockOffsetMs, inputs } = await this.openInputs(who, draft);
+		return new ComputedSignal({
+			abort,
+			inputs,
+			formula: compile(draft),
+			description: describe(draft, clockOffsetMs),
+			nowMs: this.#context.clock.now() - (clockOffsetMs ?? 0),
+		});
+	}
+
+	/**
+	 * Opens the inputs. The results of one sensor keep its clock, and several sensors are aligned on the server's.
+	 * @throws SensoctoError `sensor_not_found`, `attribute_not_found`, `storage_unavailable`
+	 */
+	async openInputs(who: Identity, definition: Definition): Promise<OpenedInputs> {
+		const hasOneClock = inputSensorIds(definition).length === 1;
+		const inputs = new Map<string, ComputedInput>();
+		let clockOffsetMs: number | null = 0;
+		for (const { attributeId, field, name, sensorId } of definition.inputs) {
+			const signal = await this.#context.opener.open(who, sensorId, attributeId);
+			const offsetMs = (await signal.describe()).clockOffsetMs;
+			inputs.set(name, { signal, field, offsetMs: hasOneClock ? 0 : offsetMs });
+			if (hasOneClock) clockOffsetMs = offsetMs;
+		}
+		return { clockOffsetMs, inputs };
+	}
+}
+
+function describe(draft: Draft & { sensorId: string }, clockOffsetMs: number | null): SignalDescription {
+	return {
+		sensorId: draft.sensorId,
+		sensorName: draft.name,
+		attributeId: RESULT_ID,
+		attributeType: NUMERIC.type,
+		displayName: null,
+		unit: draft.unit,
+		rateHz: resultRateHz(draft),
+		provenance: "derived",
+		derivedFrom: null,
+		source: null,
+		clockOffsetMs,
+		precision: 64,
+		fields: [],
+		corrections: [],
+	};
+}

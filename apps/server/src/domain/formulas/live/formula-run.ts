@@ -1,0 +1,208 @@
+import { FormulaError } from "@sensocto/formulas";
+import { type AttentionLevel, SensoctoError } from "@sensocto/protocol";
+import type { Scope, Worker } from "@sensocto/supervision";
+import type { Logger } from "pino";
+import type { Retries } from "../../../infrastructure/retries.ts";
+import type { Identity } from "../../../policy/identity.ts";
+import { may, readableRanges } from "../../../policy/may.ts";
+import type { AttentionTable } from "../../attention/attention-table.ts";
+import type { Ownership } from "../../sensor-index/ownership.ts";
+import type { Registry } from "../../sensor-index/registry.ts";
+import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
+import type { FormulaReader } from "../formula-reader.ts";
+import type { FormulaStatuses } from "../formula-statuses.ts";
+import type { FormulaStore } from "../formula-store.ts";
+import { inputSensorIds, type SavedFormula } from "../saved-formula.ts";
+import { InputLeases } from "./input-leases.ts";
+import { LiveEvaluation } from "./live-evaluation.ts";
+import { LiveResults, type LiveResultsContext } from "./live-results.ts";
+
+/** Time between two reads of the inputs' ring buffers, in ms. */
+const STEP_MS: Readonly<Record<AttentionLevel, number>> = { high: 20, medium: 100, low: 500, none: 500 };
+
+/** Interval at which a run checks the rates and clocks of its inputs, and starts again after a failure, in ms. */
+const CHECK_MS = 10_000;
+
+/** Change of a device's clock offset after which the inputs are aligned again, in ms. */
+const MAX_CLOCK_CHANGE_MS = 1_000;
+
+/** Dependencies of {@link FormulaRun}. */
+export interface FormulaRunContext extends LiveResultsContext {
+	readonly attention: AttentionTable;
+	readonly identityOf: (personId: string) => Identity;
+	readonly log: Pick<Logger, "warn">;
+	readonly ownership: Pick<Ownership, "resource">;
+	readonly reader: Pick<FormulaReader, "openInputs">;
+	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
+	readonly retries: Pick<Retries, "run">;
+	/** Resolves once the samples that any node has ingested so far are stored. */
+	readonly settled: () => Promise<void>;
+	readonly statuses: Pick<FormulaStatuses, "check" | "isInDoubt" | "of">;
+	readonly store: Pick<FormulaStore, "ofSensor">;
+}
+
+/**
+ * Computes the live results of one formula, with its author's permissions.
+ *
+ * 1. A change of the formula, of the author's access or of stored samples discards all results immediately.
+ * 2. Results that are computed again after that are sent as past values.
+ * 3. A run needs the database only to start.
+ */
+export class FormulaRun implements Worker {
+	readonly #context: FormulaRunContext;
+	readonly #record: SensorRecord;
+	readonly #leases: InputLeases;
+	#formula!: SavedFormula;
+	#scope: Scope | undefined;
+	#results!: LiveResults;
+	#evaluation: LiveEvaluation | undefined;
+	/** Set while the history is being read. */
+	#loading: AbortController | undefined;
+	/** The status and the readable times, and the inputs' clock offsets, on which the results depend. */
+	#access = "";
+	#offsets: readonly number[] = [];
+	#hasAlarms = false;
+
+	constructor(context: FormulaRunContext, record: SensorRecord) {
+		this.#context = context;
+		this.#record = record;
+		this.#leases = new InputLeases(context.attention);
+	}
+
+	start(scope: Scope): void {
+		this.#scope = scope;
+		scope.defer(() => {
+			this.#scope = undefined;
+			this.#loading?.abort();
+			this.#leases.set([], "none");
+			this.#results?.release();
+		});
+		this.reset();
+		this.#step(scope);
+		scope.every(CHECK_MS, () => this.#check());
+	}
+
+	/** Discards the results, and computes them again. */
+	reset(): void {
+		const { statuses, store } = this.#context;
+		if (this.#scope === undefined) return;
+		this.#loading?.abort();
+		this.#loading = undefined;
+		this.#evaluation = undefined;
+		this.#formula = store.ofSensor(this.#record.id) ?? this.#formula;
+		this.#access = this.#presentAccess();
+		this.#offsets = this.#presentOffsets();
+		this.#results = new LiveResults(this.#context, this.#record, this.#formula);
+		this.#results.publish();
+		this.attend();
+		const isUsable =
+			store.ofSensor(this.#record.id) !== undefined && statuses.of(this.#formula).status === "ok";
+		if (isUsable) this.#load("past");
+		else this.#results.interrupt(this.#scope.clock.now());
+	}
+
+	/** Resets the run if the formula's status or the author's access to an input has changed. */
+	update(): void {
+		if (this.#scope !== undefined && this.#presentAccess() !== this.#access) this.reset();
+	}
+
+	/** Passes the attention that the formula has on this node to the inputs that its author sees live. */
+	attend(): void {
+		const { attention, identityOf, ownership } = this.#context;
+		if (this.#scope === undefined) return;
+		const author = identityOf(this.#formula.owner);
+		const seen = this.#formula.inputs.filter(({ sensorId }) =>
+			may(author, "see", ownership.resource(sensorId)),
+		);
+		this.#leases.set(seen, attention.localLevel(this.#record.id));
+	}
+
+	#step(scope: Scope): void {
+		const now = scope.clock.now();
+		const hadAlarms = this.#hasAlarms;
+		this.#hasAlarms = this.#context.watchersOf(this.#record.id).length > 0;
+		// No node has checked the results since the previous one gave up the alarms.
+		if (this.#hasAlarms && !hadAlarms) this.#results.announce();
+		try {
+			const progress = this.#evaluation?.step(now, (block) => this.#results.send(block, now)) ?? "ok";
+			if (progress === "lost") this.#evaluation = undefined;
+			if (progress !== "ok") this.#load("live");
+		} catch (error) {
+			this.#fail(error);
+		}
+		scope.after(STEP_MS[this.#context.attention.localLevel(this.#record.id)], () => this.#step(scope));
+	}
+
+	#check(): void {
+		const { retries, statuses } = this.#context;
+		const formula = this.#formula;
+		const hasMoved = (ms: number, k: number): boolean =>
+			Math.abs(ms - this.#offsets[k]!) > MAX_CLOCK_CHANGE_MS;
+		const hasFailed = this.#evaluation === undefined && this.#loading === undefined;
+		if (this.#presentOffsets().some(hasMoved)) this.reset();
+		else if (hasFailed && statuses.of(formula).status === "ok") this.#load("past");
+		if (!statuses.isInDoubt(formula)) return;
+		const options = { signal: this.#scope?.signal };
+		void retries.run(`measure the inputs of formula ${formula.id}`, () => statuses.check(formula), options);
+	}
+
+	/** @param sendAs `live` continues after the last result, and `past` replaces all results. */
+	#load(sendAs: "live" | "past"): void {
+		if (this.#loading !== undefined) return;
+		this.#loading = new AbortController();
+		const { signal } = this.#loading;
+		const load = async (): Promise<void> => {
+			await this.#catchUp(sendAs, signal).catch((error: unknown) => signal.aborted || this.#fail(error));
+			if (!signal.aborted) this.#loading = undefined;
+		};
+		void this.#context.retries.run(`start formula ${this.#formula.id}`, load, { signal });
+	}
+
+	async #catchUp(sendAs: "live" | "past", abort: AbortSignal): Promise<void> {
+		const { identityOf, reader, registry, settled, statuses } = this.#context;
+		const { clock } = this.#scope!;
+		const formula = this.#formula;
+		await settled();
+		await statuses.check(formula);
+		const opened = await reader.openInputs(identityOf(formula.owner), formula);
+		abort.throwIfAborted();
+		const evaluation = new LiveEvaluation(formula, opened, registry);
+		const results = sendAs === "live" ? this.#results : new LiveResults(this.#context, this.#record, formula);
+		try {
+			for await (const block of evaluation.catchUp({ abort, afterMs: results.lastMs, now: clock.now() })) {
+				abort.throwIfAborted();
+				if (sendAs === "live") results.send(block, clock.now());
+				else results.addPast(block, clock.now());
+			}
+			abort.throwIfAborted();
+		} catch (error) {
+			if (sendAs === "past") results.release();
+			throw error;
+		}
+		this.#evaluation = evaluation;
+		this.#results = results;
+		if (sendAs === "past") results.publish();
+	}
+
+	/** Makes the results unknown if the inputs cannot be computed. @throws any other error, such as an outage */
+	#fail(error: unknown): void {
+		const isRefused = error instanceof SensoctoError && error.status < 500;
+		if (!isRefused && !(error instanceof FormulaError)) throw error;
+		this.#context.log.warn({ err: error, formula: this.#formula.id }, "a formula cannot be computed");
+		this.#evaluation = undefined;
+		this.#results.interrupt(this.#scope!.clock.now());
+	}
+
+	#presentAccess(): string {
+		const { identityOf, ownership, statuses } = this.#context;
+		const author = identityOf(this.#formula.owner);
+		const ranges = inputSensorIds(this.#formula).map((id) =>
+			readableRanges(author, ownership.resource(id), 0),
+		);
+		return JSON.stringify([statuses.of(this.#formula), ranges]);
+	}
+
+	#presentOffsets(): number[] {
+		return inputSensorIds(this.#formula).map((id) => this.#context.registry.lookup(id)?.clockOffsetMs ?? 0);
+	}
+}

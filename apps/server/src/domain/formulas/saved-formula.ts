@@ -1,0 +1,87 @@
+import { Formula } from "@sensocto/formulas";
+import { throwForCaller } from "../reading/computed/expression-error.ts";
+import type { DeletedSamples } from "../sensor-index/sources.ts";
+
+/** The id of a formula's only signal. */
+export const RESULT_ID = "value";
+
+/** A signal that a formula reads. */
+export interface SavedInput {
+	readonly name: string;
+	/** Empty after the sensor was purged. */
+	readonly sensorId: string;
+	readonly attributeId: string;
+	readonly field: string | null;
+	readonly maxGapS: number;
+	readonly rateHz: number | null;
+	/** The signal's unit when the input was saved. */
+	readonly unit: string | null;
+	/** The signal's rate when the input was saved. The author may have chosen another `rateHz`. */
+	readonly measuredHz: number | null;
+}
+
+/** The parts of a formula that determine its results. */
+export interface Definition {
+	readonly expression: string;
+	readonly inputs: readonly SavedInput[];
+	readonly everyMs: number | null;
+}
+
+/** The parts of a formula that its author chooses. */
+export interface Draft extends Definition {
+	readonly name: string;
+	readonly unit: string | null;
+}
+
+/** A user's formula. It is immutable, so a change gives a new object. */
+export interface SavedFormula extends Draft {
+	readonly id: string;
+	/** The id of the sensor that has the results. */
+	readonly sensorId: string;
+	readonly owner: string;
+	readonly createdAt: Date;
+	readonly updatedAt: Date;
+}
+
+const compiled = new WeakMap<Definition, Formula>();
+
+/** Returns the engine's form of a definition. @throws SensoctoError `invalid_expression` */
+export function compile(definition: Definition): Formula {
+	const { everyMs, expression, inputs } = definition;
+	try {
+		const formula = compiled.get(definition) ?? new Formula(expression, inputs, { everyMs });
+		compiled.set(definition, formula);
+		return formula;
+	} catch (error) {
+		throwForCaller(error);
+	}
+}
+
+/** Returns the ids of the sensors that a definition reads, each once. */
+export function inputSensorIds({ inputs }: Pick<Definition, "inputs">): string[] {
+	return [...new Set(inputs.map(({ sensorId }) => sensorId))];
+}
+
+/** Returns the rate of a definition's results in Hz, or null if no input leads. */
+export function resultRateHz(definition: Definition): number | null {
+	const { everyMs, lead } = compile(definition);
+	if (lead === null) return null;
+	return everyMs === null ? lead.rateHz! : Math.min(lead.rateHz!, 1_000 / everyMs);
+}
+
+/** Returns the ranges of a formula's results that depend on deleted samples, one for each affected input. */
+export function affectedResults(formula: SavedFormula, deleted: DeletedSamples): DeletedSamples[] {
+	const { attributeId, derivedIds = [], sensorId } = deleted;
+	const hasOneClock = inputSensorIds(formula).length === 1;
+	const shiftMs = hasOneClock ? 0 : deleted.offsetMs;
+	const isAffected = (input: SavedInput): boolean =>
+		input.sensorId === sensorId &&
+		[attributeId ?? input.attributeId, ...derivedIds].includes(input.attributeId);
+	return formula.inputs.filter(isAffected).map(({ name }) => ({
+		sensorId: formula.sensorId,
+		attributeId: null,
+		fromMs: deleted.fromMs + shiftMs,
+		toMs: deleted.toMs + shiftMs + compile(formula).lookBackMs(name),
+		offsetMs: deleted.offsetMs - shiftMs,
+	}));
+}
