@@ -151,16 +151,17 @@ export class BoardReader {
 		const counter = values[fields.findIndex((field) => field && this.#roleOf(field) === "time")]?.value;
 		if (typeof counter === "number")
 			this.#tick = this.#clock.read(counter, UNIT_MS[this.#columns.time?.unit ?? "ms"], arrivalMs);
-		let isMessage = true;
+		let stored = 0;
 		for (const [at, printed] of values.entries()) {
 			const { captions } = this.#lines;
 			const [sequence, round, tick] = [this.#sequence++, this.#round, this.#tick];
 			const occurrence = { printed, arrivalMs, tick, captions, sequence, round };
 			const field = fields[at];
 			if (field !== undefined) this.#hold(field, occurrence);
-			if (field !== undefined || this.#consider(occurrence)) isMessage = false;
+			if (field !== undefined || this.#consider(occurrence)) stored++;
 		}
-		this.#output.lines.push({ text: line.text, isMessage });
+		if (stored > 0) this.#round += stored / this.#active.size;
+		this.#output.lines.push({ text: line.text, isMessage: stored === 0 });
 	}
 
 	#fieldOf({ fallbacks, pattern }: PrintedValue): string | undefined {
@@ -194,7 +195,6 @@ export class BoardReader {
 		if (!this.#active.has(field)) this.#output.hasNewSignals = true;
 		this.#active.set(field, signal);
 		signal.timer.add(printed.value, arrivalMs, tick);
-		this.#round += 1 / this.#active.size;
 	}
 
 	#release(nowMs: number, isFinal: boolean): void {

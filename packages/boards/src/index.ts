@@ -10,4 +10,4 @@ export { BoardStream, type BoardStreamOptions } from "./board-stream.ts";
 export { BAUD_RATES, BOARD_LIMITS } from "./limits.ts";
 export { printable } from "./lines/line-splitter.ts";
 export type { BoardValue } from "./lines/printed-value.ts";
-export type { BoardProblem } from "./problems.ts";
+export { type BoardProblem, problemOf } from "./problems.ts";

@@ -28,6 +28,9 @@ const USAGE = `Usage:
                                                    run a scenario against a server
   sensocto import FILE... [--url URL] [--token T] [--sensor ID] [--zone ZONE]
                                                    import recordings into a running server (docs/files.md)
+  sensocto connect [PORT | -] [--sensor ID] [--baud RATE] [--url URL] [--token T]
+                                                   stream the numbers that a board prints on a serial port, or
+                                                   standard input with -, to a server (docs/boards.md)
   sensocto token create NAME [--days N | --no-expiry]
                                                    create an access token (default: valid for 14 days)
   sensocto token revoke ID                         revoke an access token
@@ -97,6 +100,7 @@ const COMMANDS: Readonly<Record<string, (args: readonly string[]) => Promise<num
 	install: installCommand,
 	simulate: simulateCommand,
 	import: importCommand,
+	connect: async (args) => (await import("./connect/connect-command.ts")).connectCommand(args),
 	token: tokenCommand,
 	admin: adminCommand,
 	doctor: doctorCommand,

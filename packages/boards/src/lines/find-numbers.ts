@@ -68,7 +68,7 @@ function unitAfter(before: string, after: string): { length: number; unit: strin
 	const unit = printedUnit(word);
 	if (unit === undefined) return NO_UNIT;
 	const next = after.slice(suffix.length);
-	const mayBeLabel = suffix.includes(` ${word}`) && /^\p{L}+$/u.test(word);
+	const mayBeLabel = suffix.includes(` ${word}`) && /^\p{L}[\p{L}/]*$/u.test(word);
 	if (mayBeLabel && isNextLabel(word, before, next)) return NO_UNIT;
 	const isBracketed = /[([]/.test(suffix) && /^[)\]]/.test(next);
 	return { length: suffix.length + Number(isBracketed), unit };

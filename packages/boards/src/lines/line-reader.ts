@@ -18,6 +18,9 @@ interface Heading {
 	readonly patterns: Set<string>;
 }
 
+/** A line that makes the one above it a heading. */
+const UNDERLINE = /^[-=]{3,}$/;
+
 /** Most values under one heading. */
 const MAX_BLOCK = 64;
 
@@ -27,6 +30,8 @@ export class LineReader {
 	captions: readonly string[] = [];
 	readonly #nmea = new NmeaReader();
 	#heading: Heading | undefined;
+	/** The previous line if it had no values, and otherwise empty. */
+	#message = "";
 
 	read({ state, text }: Line): PrintedValue[] {
 		if (state === "damaged" || state === "too long" || BOOT_TEXT.test(text)) return [];
@@ -38,13 +43,18 @@ export class LineReader {
 		const isRow = values.some(({ cell }) => cell !== undefined);
 		if (line !== "" && !isRow) this.captions = [...this.captions.slice(1 - CAPTIONS), line];
 		if (state === "cut") return [];
-		if (values.length > 0) return this.#underHeading(values);
-		this.#readHeading(line);
-		return [];
+		if (values.length === 0) {
+			this.#readHeading(line);
+			return [];
+		}
+		this.#message = "";
+		return this.#underHeading(values);
 	}
 
 	#readHeading(line: string): void {
-		const words = /:$|^[-=*#[]/.test(line) ? wordsOf(line) : "";
+		const title = UNDERLINE.test(line) ? this.#message : line;
+		const words = /:$|^[-=*#[]/.test(line) ? wordsOf(title) : "";
+		this.#message = line;
 		if (words !== "") this.#heading = { words, patterns: new Set() };
 		else if (this.#heading?.patterns.size !== 0) this.#heading = undefined;
 	}

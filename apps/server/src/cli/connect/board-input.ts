@@ -1,0 +1,38 @@
+import { addAbortSignal } from "node:stream";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { BoardStream } from "@sensocto/boards";
+
+/** A source of a board's output. */
+export interface BoardInput {
+	/** The sensor's ID, unless the user chooses one. */
+	readonly sensorId: string;
+	/** The rate that the user has chosen for a serial port. */
+	readonly chosenRate?: number | undefined;
+	/** Whether unreadable input is expected, because other baud rates remain to be tried. */
+	readonly isSearching?: boolean;
+	/** Passes the input to a board's stream until it ends or `stop` aborts. */
+	feed(board: BoardStream, stop: AbortSignal): Promise<void>;
+	close?(): Promise<void>;
+}
+
+/** A pipe is paused above this number of unsent samples, because a file is read faster than it is stored. */
+const MAX_PENDING = 50_000;
+
+const PAUSE_MS = 50;
+
+/** The output of another program. */
+export const standardInput: BoardInput = {
+	sensorId: "board",
+	async feed(board, stop) {
+		const { stream } = board;
+		try {
+			for await (const bytes of addAbortSignal(stop, process.stdin)) {
+				board.write(bytes);
+				while (stream.channel.state === "joined" && stream.pendingSamples > MAX_PENDING)
+					await sleep(PAUSE_MS, undefined, { signal: stop });
+			}
+		} catch (error) {
+			if (!stop.aborted) throw error;
+		}
+	},
+};

@@ -1,0 +1,109 @@
+import { existsSync } from "node:fs";
+import { basename } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { BAUD_RATES, BaudSearch, type BoardStream, problemOf } from "@sensocto/boards";
+import type { SerialPort } from "serialport";
+import type { BoardInput } from "./board-input.ts";
+import { choosePort, closePort, openPort, type PortInfo, probePort, usbPorts } from "./serial-ports.ts";
+
+/** Time between two checks of an open port, and between two attempts to open a lost one, in ms. */
+const CHECK_MS = 500;
+
+/** A serial port. It finds the baud rate unless one is chosen, and opens the port again after the cable was unplugged. */
+export class SerialInput implements BoardInput {
+	readonly sensorId: string;
+	readonly chosenRate: number | undefined;
+	readonly #device: PortInfo;
+	readonly #search: BaudSearch;
+	#port: SerialPort;
+
+	private constructor(device: PortInfo, port: SerialPort, search: BaudSearch, chosenRate?: number) {
+		this.sensorId = `board-${(device.serialNumber ?? basename(device.path)).replace(/[^\w.-]/g, "")}`;
+		this.chosenRate = chosenRate;
+		this.#device = device;
+		this.#search = search;
+		this.#port = port;
+	}
+
+	/** Opens the named port, or else the only one. @throws Error that names the cause and the remedy */
+	static async open(path: string | undefined, chosenRate: number | undefined): Promise<SerialInput> {
+		const device = choosePort(path, await usbPorts());
+		const search = new BaudSearch(chosenRate === undefined ? BAUD_RATES : [chosenRate]);
+		return new SerialInput(device, await openPort(device.path, search.rate), search, chosenRate);
+	}
+
+	get isSearching(): boolean {
+		return this.chosenRate === undefined;
+	}
+
+	async feed(board: BoardStream, stop: AbortSignal): Promise<void> {
+		while (!stop.aborted) {
+			console.log(`Reading ${this.#port.path} at ${this.#search.rate} baud. Press Ctrl+C to stop.`);
+			await this.#read(board, stop);
+			board.interrupt();
+			if (stop.aborted) return;
+			console.error(`${this.#port.path} was disconnected. Waiting for the board to return.`);
+			await this.#reopen(stop);
+		}
+	}
+
+	close(): Promise<void> {
+		return closePort(this.#port);
+	}
+
+	async #read(board: BoardStream, stop: AbortSignal): Promise<void> {
+		const port = this.#port;
+		this.#search.restart();
+		port.on("error", () => void this.close());
+		port.on("data", (bytes: Buffer) => {
+			board.write(bytes);
+			if (this.chosenRate === undefined) this.#searchRate(board, bytes);
+		});
+		while (!stop.aborted && port.isOpen) {
+			// The library queues the probe of a closed port until that opens again, so nothing waits for the result.
+			probePort(port).catch(() => closePort(port));
+			await sleep(CHECK_MS, undefined, { signal: stop }).catch(() => {});
+		}
+		await this.close();
+		port.removeAllListeners("data");
+	}
+
+	#searchRate(board: BoardStream, bytes: Uint8Array): void {
+		const search = this.#search;
+		const before = search.rate;
+		search.take(bytes, Date.now());
+		if (search.rate === before) return;
+		board.interrupt();
+		if (search.hasFailed)
+			console.error(`No usual baud rate gives text. ${problemOf("wrong_baud_rate").message}`);
+		else console.log(`The output is unreadable at ${before} baud. Trying ${search.rate}.`);
+		// Unlike reopening, this does not reset the board. An adapter that rejects a rate stays noisy, so the search continues.
+		this.#port.update({ baudRate: search.rate }, () => {});
+	}
+
+	async #reopen(stop: AbortSignal): Promise<void> {
+		let reported: string | undefined;
+		while (!stop.aborted) {
+			await sleep(CHECK_MS, undefined, { signal: stop }).catch(() => {});
+			try {
+				const path = await this.#currentPath();
+				if (path === undefined) continue;
+				this.#port = await openPort(path, this.#search.rate);
+				return;
+			} catch (error) {
+				const { message } = error as Error;
+				const isUnplugged = !existsSync(this.#device.path);
+				if (message !== reported && !isUnplugged) console.error(message);
+				reported = message;
+			}
+		}
+	}
+
+	/** A board can return under another path, and another board can take its old one. */
+	async #currentPath(): Promise<string | undefined> {
+		const { path, serialNumber } = this.#device;
+		if (serialNumber === undefined) return path;
+		const own = (await usbPorts()).filter((port) => port.serialNumber === serialNumber);
+		return (own.find((port) => port.path === path) ?? own[0])?.path;
+	}
+}

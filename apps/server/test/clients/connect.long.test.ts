@@ -1,0 +1,82 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { setTimeout as delay } from "node:timers/promises";
+import { CLI_PROGRAM, freePort } from "@sensocto/testkit";
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
+import { AUTH_REQUIRED, Caller } from "../harness/access-fixture.ts";
+import { TestServer } from "../launch-server.ts";
+
+const WITHIN = { timeout: 30_000, interval: 100 };
+
+let server: TestServer;
+let ann: Caller;
+
+beforeAll(async () => {
+	server = await TestServer.launch({ ...AUTH_REQUIRED, PORT: String(await freePort()) });
+	ann = await Caller.user(server);
+});
+afterAll(() => server?.stop());
+
+/** Runs `sensocto connect -`. */
+function connect(...args: string[]) {
+	const child = spawn(process.execPath, [CLI_PROGRAM, "connect", "-", "--url", server.url, ...args]);
+	onTestFinished(() => void child.kill("SIGKILL"));
+	let output = "";
+	for (const stream of [child.stdout, child.stderr]) stream.on("data", (text) => (output += text));
+	const exited = once(child, "close").then(([code]) => code);
+	const print = async (from: number, to: number): Promise<void> => {
+		for (let n = from; n < to; n++) {
+			child.stdin.write(`Weight: ${n} kg\r\n`);
+			await delay(10);
+		}
+	};
+	return { exited, print, input: child.stdin, output: () => output };
+}
+
+async function stored(sensorId: string): Promise<number[]> {
+	const text: string = await ann.ok("GET", `/api/export?format=ndjson&sensors=${sensorId}`);
+	return text
+		.trim()
+		.split("\n")
+		.flatMap((line) => JSON.parse(line).payload ?? []);
+}
+
+it("stores every value once although the server is killed, and applies the recipe in a later run", {
+	timeout: 120_000,
+}, async () => {
+	const board = connect("--sensor", "scale", "--token", ann.token);
+	await expect.poll(board.output, WITHIN).toContain(`${server.url}/sensors/scale`);
+	board.input.write("ht: 77 kg\r\n\x1b]0;title\x07Scale 2 is ready\r\n");
+	await board.print(0, 200);
+	process.kill(server.process.pid, "SIGKILL");
+	await board.print(200, 300);
+	board.input.end();
+	await expect.poll(board.output, WITHIN).toContain("Waiting for the server");
+	server = await server.restart();
+	ann.server = server;
+	expect(await board.exited, board.output()).toBe(0);
+	expect(await stored("scale")).toEqual(Array.from({ length: 300 }, (_, n) => n));
+	expect(board.output()).toContain("\n> Scale 2 is ready\n");
+	expect(board.output()).toContain("Found: Weight (kg)");
+
+	const { recipe } = await ann.ok("GET", "/api/sensors/scale/recipe");
+	recipe.columns.Weight.factor = 10;
+	await ann.ok("PUT", "/api/sensors/scale/recipe", { recipe });
+	const again = connect("--sensor", "scale", "--token", ann.token);
+	again.input.end("\nWeight: 50 kg\n");
+	expect(await again.exited, again.output()).toBe(0);
+	expect((await stored("scale")).slice(299)).toEqual([299, 500]);
+});
+
+it("names a missing token, an unreachable server and binary data", { timeout: 60_000 }, async () => {
+	const binary = connect("--sensor", "binary", "--token", ann.token);
+	binary.input.end(Uint8Array.from({ length: 500 }, (_, n) => (n * 151) % 256));
+	for (const [run, remedy] of [
+		[connect(), "pass it with --token"],
+		[connect("--url", `http://127.0.0.1:${await freePort()}`), "is not reachable"],
+		[binary, "binary data, not text"],
+	] as const) {
+		expect(await run.exited).toBe(1);
+		expect(run.output()).toContain(remedy);
+	}
+});
