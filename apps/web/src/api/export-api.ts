@@ -20,6 +20,9 @@ export type ExportFormat = keyof typeof EXPORT_FORMATS;
 /** The formats that can hold an aligned table. */
 export const TABLE_FORMATS: readonly ExportFormat[] = ["csv", "csv-long", "ndjson", "parquet"];
 
+/** The formats that can state a filter. */
+export const FILTERED_FORMATS: readonly ExportFormat[] = [...TABLE_FORMATS, "edf"];
+
 /**
  * Downloads an exported file.
  *

@@ -23,6 +23,8 @@ export interface HistoryQuery {
 	readonly neighbours?: boolean;
 	/** Whether to list the times in which a change may have been missed. */
 	readonly outages?: boolean;
+	/** An expression in `x` that the server applies to each component. */
+	readonly filter?: string | null;
 	readonly signal?: AbortSignal;
 }
 
@@ -38,6 +40,7 @@ export async function readHistory(query: HistoryQuery, client: RestClient = rest
 	});
 	for (const flag of ["extremes", "neighbours", "outages"] as const)
 		if (query[flag]) search.set(flag, "true");
+	if (query.filter) search.set("filter", query.filter);
 	const sensor = encodeURIComponent(query.sensorId);
 	const attribute = encodeURIComponent(query.attributeId);
 	const path = `/api/sensors/${sensor}/attributes/${attribute}/history?${limitAdminAccess(search)}`;

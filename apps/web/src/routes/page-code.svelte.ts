@@ -53,7 +53,7 @@ class PageCode {
 }
 
 function reloadIfIdle(): void {
-	if (!sharingNow.stop && !callNow.hasStage) location.reload();
+	if (!sharingNow.isSending && !callNow.hasStage) location.reload();
 }
 
 export const pageCode = new PageCode();

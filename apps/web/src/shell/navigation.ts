@@ -10,6 +10,7 @@ import Gauge from "@lucide/svelte/icons/gauge";
 import House from "@lucide/svelte/icons/house";
 import MonitorSmartphone from "@lucide/svelte/icons/monitor-smartphone";
 import Rows3 from "@lucide/svelte/icons/rows-3";
+import Sigma from "@lucide/svelte/icons/sigma";
 import Smartphone from "@lucide/svelte/icons/smartphone";
 import TrendingUp from "@lucide/svelte/icons/trending-up";
 import UsersRound from "@lucide/svelte/icons/users-round";
@@ -42,6 +43,7 @@ export const SENSOR_TOOLS = [
 	{ href: "/lobby", label: "Lobby", page: "lobby", icon: Activity },
 	{ href: "/sense", label: "Sense", page: "sense", icon: Smartphone },
 	{ href: "/sensors", label: "Sensors", page: "sensors", icon: Rows3 },
+	{ href: "/formulas", label: "Formulas", page: "formulas", icon: Sigma },
 	{ href: "/alarms", label: "Alarms", page: "alarms", icon: Bell },
 	{ href: "/recordings", label: "Recordings", page: "recordings", icon: CircleDot },
 ] as const;
@@ -70,7 +72,9 @@ const PART_OF: Partial<Record<PageName, PageName>> = {
 	compare: "sensors",
 	conditions: "sensors",
 	statistics: "sensors",
+	formula: "formulas",
 	messages: "sensors",
+	board: "sensors",
 	resources: "admin",
 	"iroh-gossip": "admin",
 	room: "rooms",

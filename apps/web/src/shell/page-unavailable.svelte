@@ -15,7 +15,7 @@ $effect(() => {
 
 <PageHeader title={hasFailed && session.state === "open" ? "Reload needed" : "Waiting for the server"} />
 <EmptyState title="This page could not be loaded">
-	{#if hasFailed && sharingNow.stop}
+	{#if hasFailed && sharingNow.isSending}
 		<span role="status"
 			>Trying again stops sharing from this device. Values that have not been sent yet will be lost.</span
 		>

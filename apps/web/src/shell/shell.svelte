@@ -11,6 +11,7 @@ import { callNow } from "../stores/call-now.svelte.ts";
 import { isPublicPage } from "../stores/navigation/route-match.ts";
 import { router } from "../stores/navigation/router.svelte.ts";
 import { session } from "../stores/session.svelte.ts";
+import { sharingNow } from "../stores/sharing-now.svelte.ts";
 import { staleness } from "../stores/staleness.svelte.ts";
 import OnDemand from "../ui/on-demand.svelte";
 import AccessGate from "./access-gate.svelte";
@@ -94,6 +95,15 @@ const code = $derived(page === undefined ? undefined : pageCode.of(page === "ses
 				<RoomSharing {match} />
 				{#if page !== "sense" && !callNow.hasStage}
 					<SharingNote />
+				{/if}
+				{#if sharingNow.hasBoard && page !== "board"}
+					<OnDemand load={() => import("../features/boards/board-note.svelte")}>
+						{#snippet children(
+							BoardNote,
+						)}
+							<BoardNote />
+						{/snippet}
+					</OnDemand>
 				{/if}
 				{@render content()}
 			</main>

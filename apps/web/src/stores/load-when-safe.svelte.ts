@@ -17,7 +17,7 @@ $effect.root(() => {
  * Older browsers cache a failed import until the tab is reloaded, and a reload would stop sharing and lose queued samples.
  */
 export function loadWhenSafe<Code>(load: () => Promise<Code>): Promise<Code> {
-	return untrack(() => sharingNow.stop && session.state !== "open")
+	return untrack(() => sharingNow.isSending && session.state !== "open")
 		? new Promise<void>((start) => postponed.push(start)).then(load)
 		: load();
 }

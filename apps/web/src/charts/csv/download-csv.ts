@@ -23,6 +23,7 @@ export async function downloadCsv(
 	type: AttributeType,
 	fromMs: number,
 	toMs: number,
+	filter: string | null = null,
 ): Promise<string> {
 	const offset = sensor.clock_offset_ms ?? 0;
 	const range = { fromMs: Math.floor(fromMs - offset), toMs: Math.ceil(toMs - offset) };
@@ -31,6 +32,7 @@ export async function downloadCsv(
 		const { pieces, complete } = await readFullHistory({
 			...ids,
 			...range,
+			filter,
 			maxPoints: LIMITS.historyPoints,
 		});
 		const samples = pieces.reduce((sum, piece) => sum + piece.dt.length, 0);

@@ -47,16 +47,19 @@ export function historyCsv(pieces: readonly HistoryResponse[], head: CsvHeader):
 	const rows = pieces.flatMap((piece) =>
 		piece.dt.map((_, index) => row(piece, index, Math.max(1, fields.length))),
 	);
-	return [...comments(head, rows.length), ["time_utc", "time_ms", ...titles].join(","), ...rows, ""].join(
-		"\r\n",
-	);
+	return [
+		...comments(head, rows.length, pieces[0]?.filter),
+		["time_utc", "time_ms", ...titles].join(","),
+		...rows,
+		"",
+	].join("\r\n");
 }
 
 function columnName(field: string, count: number, head: CsvHeader): string {
 	return count === 1 && field === "value" ? head.attributeId : field;
 }
 
-function comments(head: CsvHeader, samples: number): string[] {
+function comments(head: CsvHeader, samples: number, filter: HistoryResponse["filter"]): string[] {
 	const facts: [string, string][] = [
 		["sensor", `${head.sensorName} (${head.sensorId})`],
 		["attribute", `${head.attributeId} (${head.attributeType})`],
@@ -69,6 +72,7 @@ function comments(head: CsvHeader, samples: number): string[] {
 		["server clock minus device clock", head.clockOffsetMs === null ? "unknown" : `${head.clockOffsetMs} ms`],
 		["samples", head.complete ? `${samples}` : `${samples}, cut short: choose a shorter window for the rest`],
 	];
+	if (filter) facts.push(["filter", filter.expression]);
 	for (const { atMs, author, text, untilMs } of head.notes) {
 		const times = [atMs, untilMs].flatMap((ms) => (ms === null ? [] : new Date(ms).toISOString()));
 		facts.push(["note", `${times.join(" to ")}, ${author}: ${text}`]);

@@ -2,9 +2,8 @@
 import type { AttributeType } from "@sensocto/protocol";
 import { pulse } from "../../stores/pulse.svelte.ts";
 import { roundedText, significantText } from "../../text/number-text.ts";
-import { toShown } from "../../text/shown-unit.ts";
+import { type ShownUnit, toShown } from "../../text/shown-unit.ts";
 import ScrollRegion from "../../ui/scroll-region.svelte";
-import { fieldUnit } from "../readout/field-unit.ts";
 import { fieldText } from "../readout/value-text.ts";
 import type { AttributeTrack } from "./data/attribute-track.svelte.ts";
 import { firstAtOrAfter, SAME_TIME_MS } from "./data/trend-segment.ts";
@@ -17,17 +16,19 @@ interface Props {
 	timeText: (timeMs: number) => string;
 	type: AttributeType;
 	unit: string | null;
+	/** Returns the display unit of a field. */
+	shownOf: (field: number) => ShownUnit;
 	label: string;
 }
 
-const { track, range, timeText, type, unit, label }: Props = $props();
+const { track, range, timeText, type, unit, shownOf, label }: Props = $props();
 
 /** Maximum number of rows. The CSV export contains all samples. */
 const MAX_ROWS = 200;
 
 function cellText(field: number, value: number): string {
-	if (type.fields[field]?.states) return fieldText(type, field, value, unit).text;
-	return significantText(toShown(fieldUnit(type, field, unit), value), type.precision === 64 ? 12 : 7);
+	if (type.fields[field]?.states && !track.isFiltered) return fieldText(type, field, value, unit).text;
+	return significantText(toShown(shownOf(field), value), type.precision === 64 ? 12 : 7);
 }
 
 const second = $derived(Math.floor(pulse.tick / 4));
@@ -58,7 +59,7 @@ const total = $derived.by(() => {
 });
 const heads = $derived(
 	type.fields.map((field, index) => {
-		const own = fieldText(type, index, 0, unit).unit;
+		const own = track.isFiltered ? shownOf(index).unit : fieldText(type, index, 0, unit).unit;
 		return `${field.name.replaceAll(".", " ").replaceAll("_", " ")}${own ? ` (${own})` : ""}`;
 	}),
 );

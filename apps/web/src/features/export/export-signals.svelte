@@ -3,7 +3,13 @@ import Download from "@lucide/svelte/icons/download";
 import type { SensorSummary } from "@sensocto/protocol";
 import { limitAdminAccess } from "../../api/admin-access.ts";
 import { Attempt } from "../../api/attempt.svelte.ts";
-import { EXPORT_FORMATS, type ExportFormat, saveDownload, TABLE_FORMATS } from "../../api/export-api.ts";
+import {
+	EXPORT_FORMATS,
+	type ExportFormat,
+	FILTERED_FORMATS,
+	saveDownload,
+	TABLE_FORMATS,
+} from "../../api/export-api.ts";
 import { distinctLabels } from "../../charts/readout/primary-attribute.ts";
 import { session } from "../../stores/session.svelte.ts";
 import { counted } from "../../text/counted.ts";
@@ -12,6 +18,7 @@ import { word } from "../../text/word.ts";
 import DialogButton from "../../ui/dialog-button.svelte";
 import Problem from "../../ui/problem.svelte";
 import { sessionApi } from "../sessions/session-api.ts";
+import { exportFilters, type FilteredSignal } from "./export-filters.ts";
 import { EXPORT_RANGES, type ExportRangeKind, exportRange } from "./export-range.ts";
 import { proposeStepMs, STEPS_MS } from "./export-step.ts";
 
@@ -19,6 +26,8 @@ interface Props {
 	sensors: readonly SensorSummary[];
 	/** Returns the range that the plots currently show, in server time. Absent if there are no plots. */
 	shown?: () => { fromMs: number; toMs: number };
+	/** The signals that the plots show with a filter. */
+	filtered?: readonly FilteredSignal[];
 	/** Whether that range is the viewer's selection. */
 	isSelection?: boolean;
 	/** Initially selected time range. */
@@ -27,7 +36,7 @@ interface Props {
 	sessionId?: string | undefined;
 }
 
-const { sensors, sessionId, shown, period = "all", isSelection = false }: Props = $props();
+const { sensors, sessionId, shown, filtered = [], period = "all", isSelection = false }: Props = $props();
 
 const only = $derived(sensors.length === 1 ? sensors[0] : undefined);
 const what = $derived(only?.sensor_name ?? counted(sensors.length, "sensor"));
@@ -54,6 +63,16 @@ const exported = $derived(
 		.filter((each) => attribute === "" || each.attribute_id === attribute),
 );
 const stepMs = $derived(chosenStepMs ?? proposeStepMs(exported));
+let appliesFilters = $state(true);
+const filters = $derived(
+	exportFilters(
+		filtered.filter(
+			({ attributeId, sensorId }) =>
+				sensors.some(({ sensor_id }) => sensor_id === sensorId) && [attributeId, ""].includes(attribute),
+		),
+	),
+);
+const offersFilters = $derived(filters.length > 0 && FILTERED_FORMATS.includes(format));
 // svelte-ignore state_referenced_locally
 let choice = $state<{ period: ExportRangeKind; from: string; to: string }>({ period, from: "", to: "" });
 
@@ -66,6 +85,7 @@ async function save(close: () => void): Promise<void> {
 	if (sensors.length === 1) query.append("sensors", "");
 	query.set("format", format);
 	if (isTable && isAligned) query.set("every_ms", String(stepMs));
+	if (offersFilters && appliesFilters) query.set("filters", JSON.stringify(filters));
 	if (format === "bids" && keepsDetails) query.set("details", "keep");
 	if (only !== undefined && attribute !== "") query.set("attributes", attribute);
 	// Sample timestamps use the device's clock.
@@ -154,6 +174,17 @@ async function save(close: () => void): Promise<void> {
 						bind:value={choice.to}
 					>
 				</label>
+			{/if}
+			{#if offersFilters}
+				<label class="flex items-center gap-2.5">
+					<input type="checkbox" class="checkbox" data-testid="export-filtered" bind:checked={appliesFilters}>
+					<span>Apply the filters of the lanes</span>
+				</label>
+				{#each appliesFilters ? filters : [] as { attribute_ids, filter }, index (index)}
+					<p class="wrap-anywhere">{counted(attribute_ids.length, "signal")}: <code>{filter}</code></p>
+				{/each}
+			{:else if filters.length > 0}
+				<p>This format has the raw signals, without the filters of the lanes.</p>
 			{/if}
 			{#if isTable}
 				<label class="flex items-center gap-2.5">

@@ -16,10 +16,12 @@ interface Props {
 	readonly showsSensor: boolean;
 	/** Whether the column is stored as a mapping, which has no type, codes or states. */
 	readonly isMapping: boolean;
+	/** Whether the column is a number that a board prints, which has no preview or states. */
+	readonly isBoard?: boolean;
 	readonly change: (changes: RecipeColumn) => void;
 }
 
-const { change, column, field, findings, isMapping, showsSensor, signals }: Props = $props();
+const { change, column, field, findings, isBoard = false, isMapping, showsSensor, signals }: Props = $props();
 
 /** Maximum number of sensors that are plotted. */
 const MAX_PLOTS = 3;
@@ -48,9 +50,10 @@ const types = $derived(
 	{:else}
 		{#each signals.slice(0, MAX_PLOTS) as signal, index (index)}
 			<SignalPreview {signal} {showsSensor} />
-		{:else}
-			<p>No values in the preview.</p>
 		{/each}
+		{#if signals.length === 0 && !isBoard}
+			<p>No values in the preview.</p>
+		{/if}
 		{#each findings.slice(0, MAX_PLOTS) as { fix, phrase }, index (index)}
 			{@const codes = fix?.missing}
 			<p class="text-warn!" data-testid="finding">{phraseText(phrase, word)}</p>
@@ -108,6 +111,8 @@ const types = $derived(
 					value={column.missing?.join("; ")}
 					onText={(text) => change({ missing: text === undefined ? undefined : parseCodes(text) })}
 				/>
+			{/if}
+			{#if !isMapping && !isBoard}
 				<OptionInput
 					label="States (on=1; off=0)"
 					value={statesText(column.states)}

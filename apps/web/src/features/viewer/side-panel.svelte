@@ -8,6 +8,7 @@ import { duration } from "../../text/duration.ts";
 import DialogButton from "../../ui/dialog-button.svelte";
 import AlarmDialog from "../alerts/thresholds/alarm-dialog.svelte";
 import ExportSignals from "../export/export-signals.svelte";
+import FilterNote from "./filter/filter-note.svelte";
 import { groupKey, type SignalGroup } from "./lanes/lane-plots.ts";
 import RangeStatistics from "./measure/range-statistics.svelte";
 import SpectrumDialog from "./measure/spectrum-dialog.svelte";
@@ -90,11 +91,13 @@ function choose(key: string | undefined): void {
 		{:else}
 			<p class="text-caption wrap-anywhere">{nameOf(part)}</p>
 		{/if}
+		<FilterNote filter={part.signal.filter} />
 		{#if reader?.samples}
 			{#key reader}
 				<RangeStatistics
 					sensor={part.signal.sensor}
 					attribute={part.signal.attribute}
+					filter={part.signal.filter}
 					track={reader.samples}
 					group={part.group}
 					digits={viewer.decimals.get(part.key) ?? part.group.digits}
@@ -128,6 +131,7 @@ function choose(key: string | undefined): void {
 				sensor={part.signal.sensor}
 				attribute={part.signal.attribute}
 				group={part.group}
+				filter={part.signal.filter}
 				name={part.signal.name}
 				{range}
 			/>
@@ -135,6 +139,7 @@ function choose(key: string | undefined): void {
 		{#if selection && sensor}
 			<ExportSignals
 				sensors={timeline.mode === "aligned" ? [sensor] : view.sensors}
+				filtered={viewer.filtered}
 				shown={() => range}
 				period="shown"
 				isSelection
@@ -152,6 +157,9 @@ function choose(key: string | undefined): void {
 					close,
 				)}
 					<h2>Alarm for {measured.label} of {measured.sensor.sensor_name}</h2>
+					{#if measured.filter !== null}
+						<p>This alarm checks the raw signal. For an alarm on the filtered one, keep it as a formula.</p>
+					{/if}
 					<AlarmDialog {sensorId} attribute={measured.attribute} {close} />
 				{/snippet}
 			</DialogButton>

@@ -2,6 +2,7 @@
 import Ellipsis from "@lucide/svelte/icons/ellipsis";
 import { clockHref } from "../../stores/clock/clock-url.svelte.ts";
 import DialogButton from "../../ui/dialog-button.svelte";
+import CleanEeg from "./filter/clean-eeg.svelte";
 import AddSignals from "./menu/add-signals.svelte";
 import ViewMenu from "./menu/view-menu.svelte";
 import SaveView from "./saved/save-view.svelte";
@@ -17,6 +18,7 @@ interface Props {
 let { viewer, title, isAdding = $bindable(false) }: Props = $props();
 </script>
 
+<CleanEeg {viewer} class="btn btn-sm phone:hidden" />
 <AddSignals view={viewer.view} bind:isOpen={isAdding} />
 {#if viewer.view.lanes.length > 0}
 	<SaveView href={clockHref} suggestedName={title} />

@@ -41,6 +41,9 @@ export class ViewerState {
 			.filter(({ groups }) => groups.length > 0),
 	);
 
+	/** The signals that have a filter. */
+	readonly filtered: readonly ViewerSignal[] = $derived(this.plotted.filter(({ filter }) => filter !== null));
+
 	/** The signal whose statistics are shown. */
 	readonly measured: ViewerSignal | undefined = $derived(
 		this.plotted.find(({ key }) => key === this.touchedKey) ?? this.plotted[0],

@@ -100,7 +100,10 @@ const height = $derived.by(() => {
 const isNarrow = $derived((innerWidth.current ?? 0) <= 1_000);
 
 const tracks = $derived([...viewer.readers.values()].map(({ track }) => track));
-const error = $derived(tracks.find((track) => track.error)?.error);
+/** A lane shows the error of its filter itself. */
+const error = $derived(
+	[...viewer.readers.values()].find(({ samples, track }) => track.error && !samples?.isRejected)?.track.error,
+);
 </script>
 
 <div

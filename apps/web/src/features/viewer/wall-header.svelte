@@ -23,7 +23,7 @@ $effect(() => {
 	if (session.state !== "open") return;
 	return poll(async (stopped) => {
 		const isOutdated = await isTabOutdated();
-		if (isOutdated && !stopped.aborted && !sharingNow.stop) location.reload();
+		if (isOutdated && !stopped.aborted && !sharingNow.isSending) location.reload();
 	}, CHECK_EVERY_MS);
 });
 </script>

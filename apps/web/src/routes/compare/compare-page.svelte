@@ -32,9 +32,9 @@ const isAligned = $derived(timeline.mode === "aligned");
 		back={{ href: "/sensors", label: "All sensors" }}
 	>
 		{#if isAligned}
-			<ExportSignals {sensors} />
+			<ExportSignals {sensors} filtered={viewer.filtered} />
 		{:else if sensors.length > 0}
-			<ExportSignals {sensors} shown={() => axis.span()} period="shown" />
+			<ExportSignals {sensors} filtered={viewer.filtered} shown={() => axis.span()} period="shown" />
 		{/if}
 		{#if sensors.length > 1 && !isAligned}
 			<DialogButton

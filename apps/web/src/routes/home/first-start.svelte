@@ -27,7 +27,7 @@ const CHOICES = [
 		icon: Cpu,
 		title: "Connect a device",
 		text: "Send data from a board, a wearable or a script.",
-		href: "/sensors",
+		href: "/sensors?connect",
 	},
 ] as const;
 </script>

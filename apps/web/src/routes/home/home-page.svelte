@@ -117,6 +117,8 @@ $effect(() => {
 						<NextSteps {demoRoom} />
 					{/snippet}
 				</OnDemand>
+			{:else if directory.sensors.length > 0}
+				<a class="btn justify-self-start" href="/sensors?connect">Connect a device</a>
 			{/if}
 			<SavedViewList />
 			<SensorConsole />

@@ -43,6 +43,10 @@ const isRequested = $derived.by(() => {
 });
 const showsPractice = $derived(!hostsGroup || practises || isRequested || isUnreachable);
 const showsRooms = $derived(!hostsGroup || myRooms.all?.length !== groups.length);
+/** The members of a group have come for its sessions, and find devices under Sensors. */
+const offersDevices = $derived(
+	!person.me?.restricted_to && (person.isOperator || usage.isMaker || myRooms.all?.length === 0),
+);
 </script>
 
 <div class="vstack gap-3.5" data-testid="up-next">
@@ -63,6 +67,9 @@ const showsRooms = $derived(!hostsGroup || myRooms.all?.length !== groups.length
 		{/if}
 		{#if !usage.isHost}
 			<a class="text-link" href="/sessions">Sessions</a>
+		{/if}
+		{#if offersDevices}
+			<a class="text-link" href="/sensors?connect">Connect a device</a>
 		{/if}
 		<a class="text-link" href="/my-data">My data</a>
 	</p>

@@ -25,7 +25,7 @@ import { pageLoader } from "../pages.ts";
 			{/if}
 			<a class="btn" href="/sense">Use this device</a>
 			{#if pageLoader("sensors")}
-				<a class="btn" href="/sensors">Connect a device</a>
+				<a class="btn" href="/sensors?connect">Connect a device</a>
 			{/if}
 		{/snippet}
 	</EmptyState>

@@ -3,6 +3,7 @@ import { accountApi, type MyData } from "../../api/account-api.ts";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
 import { privacy } from "../../features/privacy/privacy.svelte.ts";
+import { person } from "../../stores/account/me.svelte.ts";
 import { dateTimeText } from "../../text/date-text.ts";
 import { numberText } from "../../text/number-text.ts";
 import Loading from "../../ui/loading.svelte";
@@ -10,6 +11,7 @@ import Problem from "../../ui/problem.svelte";
 import SettingsCard from "../../ui/settings-card.svelte";
 import OwnDevice from "./own-device.svelte";
 import { byDevice } from "./own-devices.ts";
+import OwnFormulas from "./own-formulas.svelte";
 
 const attempt = new Attempt();
 let data = $state.raw<MyData>();
@@ -53,6 +55,9 @@ function usageText({ limit, used }: MyData["usage"]["bytes"], unit = 1): string 
 		{:else}
 			<SettingsCard title="Sensors"><p>You have no sensors on this server.</p></SettingsCard>
 		{/each}
+		{#if person.me?.is_guest === false}
+			<OwnFormulas />
+		{/if}
 		<SettingsCard title="Access to your history">
 			<ul data-testid="reads">
 				{#each data.reads as entry}

@@ -28,7 +28,9 @@ const SHOWN = 50;
 
 const attempt = new Attempt();
 let search = $state("");
-const matching = $derived(directory.sensors.filter((sensor) => matchesSearch(sensor, search)));
+const matching = $derived(
+	directory.sensors.filter((sensor) => !sensor.formula_id && matchesSearch(sensor, search)),
+);
 
 async function toggle(box: HTMLInputElement, sensorId: string): Promise<void> {
 	const roomId = live.room?.id ?? "";

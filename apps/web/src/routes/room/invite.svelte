@@ -8,7 +8,7 @@ import { isHostOf } from "../../stores/account/my-rooms.svelte.ts";
 import { copyText } from "../../ui/copy-text.ts";
 import DialogButton from "../../ui/dialog-button.svelte";
 import { Loaded } from "../../ui/loaded.svelte.ts";
-import QrCode from "../../ui/qr-code.svelte";
+import OnDemand from "../../ui/on-demand.svelte";
 
 const { room, buttonClass }: { room: RoomView; buttonClass?: string } = $props();
 
@@ -45,8 +45,14 @@ async function copy(button: HTMLElement): Promise<void> {
 				People can scan the QR code, open the link, or enter the room code on the sign-in page. No account is
 				needed.
 			</p>
-			<div class="w-[min(100%,240px)] justify-self-center">
-				<QrCode text={link} label="QR code to join {name}" />
+			<div class="aspect-square w-[min(100%,240px)] justify-self-center">
+				<OnDemand load={() => import("../../ui/qr-code.svelte")}>
+					{#snippet children(
+						QrCode,
+					)}
+						<QrCode text={link} label="QR code to join {name}" />
+					{/snippet}
+				</OnDemand>
 			</div>
 			<output class="text-center text-[30px] font-heading tracking-[0.08em] text-strong" data-testid="code"
 				>{spaced}</output

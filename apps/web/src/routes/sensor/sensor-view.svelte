@@ -23,6 +23,7 @@ import AttributeForm from "./edit/attribute-form.svelte";
 import RecipeWarnings from "./edit/recipe-warnings.svelte";
 import { requestPermissions } from "./edit/sensor-permissions.ts";
 import SensorSettings from "./edit/sensor-settings.svelte";
+import FormulaNote from "./formula-note.svelte";
 import SensorLinks from "./links/sensor-links.svelte";
 import MissingSensor from "./missing-sensor.svelte";
 import OfflineNote from "./offline-note.svelte";
@@ -38,11 +39,13 @@ const phone = new MediaQuery("(max-width: 760px)");
 
 const sensor = $derived(view.find(id));
 const known = $derived(Boolean(sensor));
+const formulaId = $derived(sensor?.formula_id);
 const isEmpty = $derived(sensor?.attributes.length === 0);
 const permissions = $derived(known ? requestPermissions(id) : undefined);
 const title = $derived(sensor?.sensor_name ?? "Sensor");
 const sub = $derived.by(() => {
 	if (!sensor) return "";
+	if (formulaId !== undefined) return "Formula";
 	const extent = timeline.extentOf(id);
 	if (!isRecording(sensor) || !extent) return `${sensor.sensor_type} · ${id}`;
 	return `${duration(extent.toMs - extent.fromMs)} · ${counted(sensor.attributes.length, "signal")}`;
@@ -64,7 +67,7 @@ $effect(() => (isEmpty ? dwell(id) : undefined));
 {/snippet}
 
 {#snippet about()}
-	{#if sensor && permissions}
+	{#if sensor && permissions && formulaId === undefined}
 		<div>
 			<SensorFacts {sensor} {states} />
 			<SensorLinks {sensor} {permissions} />
@@ -79,14 +82,16 @@ $effect(() => (isEmpty ? dwell(id) : undefined));
 		{#if sensor && permissions}
 			<StarToggle sensorId={id} name={title} />
 			{#if !isRecording(sensor)}
-				<RecordButton sensors={[id]} name={title} />
+				{#if formulaId === undefined}
+					<RecordButton sensors={[id]} name={title} />
+				{/if}
 				<PinToggle sensorId={id} name={title} />
 			{/if}
 			{#if sensor.provenance === "replayed" && sensor.status !== "online"}
 				<PlayLive name={title} sensors={[id]} {shown} />
 			{/if}
 			<SensorSettings {sensor} {permissions} />
-			<ExportSignals sensors={[sensor]} {shown} />
+			<ExportSignals sensors={[sensor]} filtered={viewer.filtered} {shown} />
 			{#if phone.current}
 				{@render viewActions()}
 			{/if}
@@ -100,6 +105,9 @@ $effect(() => (isEmpty ? dwell(id) : undefined));
 			<div class="*:mt-2 *:mb-0!">
 				{#if sensor.provenance === "replayed"}
 					<PlayingNow sensorId={id} />
+				{/if}
+				{#if formulaId !== undefined}
+					<FormulaNote id={formulaId} name={title} status={sensor.formula_status} />
 				{/if}
 				{#if !isRecording(sensor)}
 					<OfflineNote {sensor} {axis} />

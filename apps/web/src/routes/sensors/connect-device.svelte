@@ -4,6 +4,7 @@ import Copy from "@lucide/svelte/icons/copy";
 import { fetchShareAddresses } from "../../api/share-api.ts";
 import { copyText } from "../../ui/copy-text.ts";
 import { Loaded } from "../../ui/loaded.svelte.ts";
+import OnDemand from "../../ui/on-demand.svelte";
 import ScrollRegion from "../../ui/scroll-region.svelte";
 import { connectSnippets, isLoopbackOrigin } from "./connect-snippets.ts";
 
@@ -21,6 +22,18 @@ async function copy(button: HTMLElement): Promise<void> {
 
 <section class="card-surface connect" aria-labelledby="connect-title">
 	<h2 id="connect-title">Connect a device</h2>
+	<p class="text-soft">
+		Connect an Arduino or another board that prints numbers. Its program needs no changes.
+	</p>
+	<div class="min-h-11 border-b border-line pb-3.5 box-content">
+		<OnDemand load={() => import("../../features/boards/board-choice.svelte")}>
+			{#snippet children(
+				BoardChoice,
+			)}
+				<BoardChoice />
+			{/snippet}
+		</OnDemand>
+	</div>
 	<p class="text-soft">
 		Run one of these examples on any device that can reach this server. The sensor appears here as soon as it
 		connects.

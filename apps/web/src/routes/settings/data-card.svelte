@@ -26,7 +26,7 @@ const remove = (event: SubmitEvent) => {
 <SettingsCard title="Your data" problem={attempt.problem}>
 	<p>
 		The server stores your profile, preferences, sessions, tokens, devices, sensors, rooms, annotations,
-		recordings, thresholds and message mappings.
+		recordings, formulas, thresholds and message mappings.
 	</p>
 	<a class="btn" href="/my-data">Who sees my data</a>
 	<button type="button" class="btn" data-testid="export-account" onclick={save}>Download my data</button>

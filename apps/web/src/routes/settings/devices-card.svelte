@@ -34,7 +34,7 @@ void attempt.run(read);
 
 <SettingsCard title="My devices" problem={attempt.problem}>
 	{#if devices?.length === 0}
-		<p>No devices yet. <a href="/sensors">Connect a device</a> to see it here with its sensors.</p>
+		<p>No devices yet. <a href="/sensors?connect">Connect a device</a> to see it here with its sensors.</p>
 	{/if}
 	<ul>
 		{#each shown as device (device.id)}

@@ -23,16 +23,20 @@ interface Props {
 	attribute: AttributeSummary;
 	/** All signals of the sensor. */
 	signals: readonly AttributeSummary[];
+	/** The time of the last sample in ms, for a signal that has no last value. */
+	lastMs?: number | null | undefined;
 }
 
-const { sensorId, attribute, signals }: Props = $props();
+const { sensorId, attribute, signals, lastMs }: Props = $props();
 
 /** The measures that the table shows together. */
 const LEVELS: readonly Measure[] = ["mean", "min", "max"];
 const MEASURES: readonly Measure[] = [...LEVELS, "sum", "integral"];
 
 const choices = $derived(withStatedMeter(router.query, attribute.attribute_id, signals));
-const query = $derived(statisticsQuery(choices, attribute.last_value?.timestamp ?? Date.now(), localZone()));
+const query = $derived(
+	statisticsQuery(choices, attribute.last_value?.timestamp ?? lastMs ?? Date.now(), localZone()),
+);
 const path = $derived(
 	`/api/sensors/${encodeURIComponent(sensorId)}/attributes/${encodeURIComponent(attribute.attribute_id)}/statistics?${query}`,
 );

@@ -26,7 +26,12 @@ $effect(() => stored.ask(id));
 
 <div class="page vstack max-w-240 gap-4">
 	{#if attribute}
-		<SignalStatistics sensorId={id} {attribute} signals={sensor?.attributes ?? []} />
+		<SignalStatistics
+			sensorId={id}
+			{attribute}
+			signals={sensor?.attributes ?? []}
+			lastMs={sensor?.formula_id ? sensor.last_seen_at : null}
+		/>
 	{:else if sensor === undefined}
 		<Loading />
 	{:else}

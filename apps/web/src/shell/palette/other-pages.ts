@@ -30,8 +30,10 @@ export const OTHER_PAGES: Readonly<Record<Exclude<PageName, PublicPage | InNavig
 		"other-device": { href: "/settings/devices", title: "Continue on another device", detail: "page" },
 		"my-data": { href: "/my-data", title: "My data", detail: "privacy, export, delete" },
 		"mobile-link": { href: "/mobile/link", title: "Connect a phone", detail: "page" },
+		board: { href: "/board", title: "Connect a board", detail: "Arduino, USB, Bluetooth" },
 		messages: { href: "/messages", title: "Unrecognised messages", detail: "map MQTT topics to signals" },
 		compare: { href: "/compare", title: "Compare", detail: "signals side by side" },
+		formula: { href: "/formulas/new", title: "New formula", detail: "action" },
 		conditions: { href: "/conditions", title: "Results by condition", detail: "page" },
 		// This page needs a ticket, which the form on Rooms asks for.
 		"join-ticket": { href: "/rooms", title: "Join a room on another server", detail: "action" },

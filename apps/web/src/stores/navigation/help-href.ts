@@ -4,8 +4,11 @@ import type { PageName } from "./route-match.ts";
 export const HELP_OF_PAGE: Partial<Record<PageName, string>> = {
 	admin: "monitoring",
 	alarms: "alarms",
+	board: "boards#in-the-browser",
 	compare: "viewer",
 	conditions: "analysis#results-by-condition",
+	formula: "formulas",
+	formulas: "formulas",
 	"iroh-gossip": "room-storage",
 	"join-ticket": "room-storage",
 	lobby: "rooms#the-lobby",

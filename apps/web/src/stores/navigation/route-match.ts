@@ -4,7 +4,7 @@ export type PageName =
 	| ("person" | "sense" | "rooms" | "room" | "new-room" | "room-settings" | "join-ticket" | "mobile-link")
 	| ("my-data" | "compare" | "recordings" | "messages" | "playground" | "realitykit" | "iroh-gossip")
 	| ("alarms" | "conditions" | "help" | "people" | "progress" | "report" | "session" | "sessions")
-	| ("other-device" | "practice" | "statistics")
+	| ("board" | "other-device" | "practice" | "statistics" | "formulas" | "formula")
 	| PublicPage;
 
 /** Pages for users who are not signed in. */
@@ -35,6 +35,8 @@ const ROUTES: readonly { pattern: string; page: PageName }[] = [
 	{ pattern: "/sense", page: "sense" },
 	{ pattern: "/sensors", page: "sensors" },
 	{ pattern: "/alarms", page: "alarms" },
+	{ pattern: "/formulas", page: "formulas" },
+	{ pattern: "/formulas/:id", page: "formula" },
 	{ pattern: "/compare", page: "compare" },
 	{ pattern: "/recordings", page: "recordings" },
 	{ pattern: "/conditions", page: "conditions" },
@@ -44,6 +46,7 @@ const ROUTES: readonly { pattern: string; page: PageName }[] = [
 	{ pattern: "/progress", page: "progress" },
 	{ pattern: "/people", page: "people" },
 	{ pattern: "/sessions", page: "sessions" },
+	{ pattern: "/board", page: "board" },
 	{ pattern: "/messages", page: "messages" },
 	{ pattern: "/sensors/:id", page: "sensor" },
 	{ pattern: "/sensors/:id/statistics/:attribute", page: "statistics" },

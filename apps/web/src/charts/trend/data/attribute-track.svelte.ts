@@ -5,14 +5,18 @@ import { HistoryLoader, RETRY_MS } from "../../../stores/past/history-loader.ts"
 import { pulse } from "../../../stores/pulse.svelte.ts";
 import { session } from "../../../stores/session.svelte.ts";
 import { delivery } from "../../../stores/streams/delivery.svelte.ts";
+import { SampleRing } from "../../../stores/streams/sample-ring.ts";
 import type { StreamBuffer } from "../../../stores/streams/stream-buffer.ts";
+import { LoadedCode } from "../../../ui/loaded-code.svelte.ts";
 import { lineIntervalMs } from "../../readout/tile-facts.ts";
 import { nearestSample, type PointedSample } from "../nearest-sample.ts";
 import { heldUntil, outagesOf } from "./held-value.ts";
 import { MAX_HISTORY_POINTS } from "./history-plan.ts";
 import { isRecording } from "./is-recording.ts";
 import { joinSegments, type LoadedSegment } from "./join-segments.ts";
-import { liveSegment, shifted } from "./live-segment.ts";
+import type { LiveFilter } from "./live-filter.ts";
+import { liveSegment, SETTLED_MS, shifted } from "./live-segment.ts";
+import { missingInputReasons, missingInputsAt } from "./missing-inputs.ts";
 import { NearbySamples } from "./nearby-samples.svelte.ts";
 import {
 	declaredPattern,
@@ -29,6 +33,10 @@ import { type HistoryPiece, WindowHistory } from "./window-history.ts";
 /** Maximum backlog requested from the server's memory. Older samples are read from history. */
 const SEED_MS = 300_000;
 
+/** Minimum backlog of a signal, and of a filtered one, whose live results start one look-back later. */
+const MIN_SEED_MS = 10_000;
+const MIN_FILTERED_SEED_MS = 40_000;
+
 /** The sampling pattern is inferred from this many intervals before the last sample, whatever the window. */
 const PATTERN_INTERVALS = 5_000;
 
@@ -37,24 +45,37 @@ const PATTERN_INTERVALS = 5_000;
  *
  * 1. All segments are in server time.
  * 2. History ends where the live buffer starts, so no sample appears twice.
+ * 3. With a filter, all segments have filtered values. Only `buffer` and the sampling pattern are those of the raw signal.
  */
 export class AttributeTrack {
 	readonly #source: TrackSource;
 	readonly #history: WindowHistory;
 	readonly #nearby: NearbySamples;
 	readonly #patternLoader = new HistoryLoader({ read: readHistory, now: () => session.serverNow() });
+	readonly #engine: LoadedCode<typeof import("./live-filter.ts")> | undefined;
+	#liveFilter: LiveFilter | undefined;
 	#pattern = $state.raw<SamplingPattern | undefined>(undefined);
 	/** Number of samples from which the pattern was inferred. */
 	#patternSamples = 0;
 	#needsPattern: boolean;
+	/** The last result of `missingInputsAt`, which stays while the next one loads. */
+	#missingInputs: string[] = [];
 	/** The responses that are drawn, the preferred one first. */
 	#pieces = $state.raw<readonly HistoryPiece[]>([]);
 	#changes = $state(0);
 	#isSharp = $state(false);
 	#error = $state.raw<ApiError | undefined>(undefined);
 
-	constructor(sensor: SensorSummary, attribute: AttributeSummary, windowMs: number) {
-		this.#source = new TrackSource(sensor, attribute, Math.min(SEED_MS, Math.max(10_000, windowMs)));
+	constructor(
+		sensor: SensorSummary,
+		attribute: AttributeSummary,
+		windowMs: number,
+		filter: string | null = null,
+	) {
+		const seedMs = Math.max(filter === null ? MIN_SEED_MS : MIN_FILTERED_SEED_MS, windowMs);
+		this.#source = new TrackSource(sensor, attribute, Math.min(SEED_MS, seedMs), filter);
+		if (filter !== null && !isRecording(sensor))
+			this.#engine = new LoadedCode(() => import("./live-filter.ts"));
 		this.#nearby = new NearbySamples(this.#source, { followsMotion: false });
 		this.#pattern = declaredPattern(attribute);
 		this.#needsPattern = this.#infersPattern;
@@ -80,6 +101,10 @@ export class AttributeTrack {
 		return this.#source.type;
 	}
 
+	get isFiltered(): boolean {
+		return this.#source.filter !== null;
+	}
+
 	/** Whether the first history request is still in flight. */
 	get loading(): boolean {
 		return !this.#isSharp && this.#pieces.length === 0;
@@ -88,6 +113,11 @@ export class AttributeTrack {
 	/** The error of the last history request. Live samples are shown regardless. */
 	get error(): ApiError | undefined {
 		return this.#error;
+	}
+
+	/** Whether `error` is the reason why the filter cannot be applied to the window. */
+	get isRejected(): boolean {
+		return this.#error !== undefined && this.#history.isRejected;
 	}
 
 	/** Whether the last window is loaded at a sufficient resolution, or its request has failed. */
@@ -150,6 +180,26 @@ export class AttributeTrack {
 		return response.samples === 0 && !this.isStepped ? (raw ?? drawn) : raw;
 	}
 
+	/** Returns the newest loaded sample. It is inexact if it is stored, because later ones may have been measured. */
+	newest(): PointedSample | undefined {
+		const live = this.#live();
+		const segment = live.length > 0 ? live : this.segments().findLast(({ length }) => length > 0);
+		const sample = segment && nearestSample([segment], segment.time(segment.length - 1));
+		return sample && { ...sample, isExact: segment === live };
+	}
+
+	/** Returns the inputs of a formula that have no value at a time, or a few seconds before the present. Reactive. */
+	missingInputsAt(timeMs: number): string[] {
+		pulse.tick;
+		const storedMs = (Math.floor(session.serverNow() / SETTLED_MS) - 1) * SETTLED_MS;
+		const atMs = Math.min(timeMs, storedMs);
+		const deviceMs = atMs - this.buffer.offsetMs;
+		const loaded = this.#pieces.find(({ fromMs, toMs }) => fromMs <= atMs && atMs <= toMs)?.response;
+		const response = loaded ?? this.#nearby.at(atMs);
+		if (response !== undefined) this.#missingInputs = missingInputsAt(response, deviceMs);
+		return this.#missingInputs;
+	}
+
 	/** Requests history if it is needed to cover the window (in server time). */
 	ensure(fromMs: number, toMs: number, widthPx: number): void {
 		if (this.type.shape === "structured") {
@@ -160,7 +210,11 @@ export class AttributeTrack {
 		const isLive = !isRecording(this.#source.sensor);
 		// Devices deliver their backlog shortly after a restart of the server.
 		if (isLive && session.state !== "open") this.#history.expire(nowMs + RETRY_MS);
+		this.#followFilter();
 		const live = this.#live();
+		// A filter's live results can start at the present, when the samples just before them are not stored yet.
+		const settledMs = this.#liveFilter && live.length > 0 ? live.time(0) + SETTLED_MS : 0;
+		if (settledMs > nowMs) this.#history.expire(settledMs);
 		this.#history.ensure({
 			fromMs,
 			toMs,
@@ -172,7 +226,7 @@ export class AttributeTrack {
 			stride: this.#isPosition ? 1 : live.stride,
 		});
 		if (this.#needsPattern && this.#patternLoader.isReady) this.#loadPattern(this.#source.lastMs ?? toMs);
-		this.#inferPattern(live);
+		this.#inferPattern(liveSegment(this.buffer, lineIntervalMs(this.#source), nowMs));
 		this.#publish();
 	}
 
@@ -207,7 +261,18 @@ export class AttributeTrack {
 		if (pieces[0] === this.#pieces[0] && pieces[1] === this.#pieces[1]) return;
 		this.#pieces = pieces;
 		this.#changes += 1;
-		if (newest?.response) this.#inferPattern(historySegment(newest.response, this.#intervalMs));
+		if (newest?.response && !this.isFiltered)
+			this.#inferPattern(historySegment(newest.response, this.#intervalMs));
+	}
+
+	/** Filters the live samples with the sampling of the latest response, so that the two parts agree. */
+	#followFilter(): void {
+		const applied = this.#history.newest?.response?.filter;
+		const engine = this.#engine?.value;
+		if (applied === undefined || engine === undefined) return;
+		if (this.#liveFilter?.matches(applied, this.buffer)) return;
+		this.#liveFilter = new engine.LiveFilter(applied, this.buffer);
+		this.#changes += 1;
 	}
 
 	#loadPattern(toMs: number): void {
@@ -216,14 +281,18 @@ export class AttributeTrack {
 			this.#needsPattern = false;
 			this.#publish();
 		};
-		void this.#patternLoader.load(this.#source.query({ fromMs, toMs, maxPoints: MAX_HISTORY_POINTS }), {
-			loaded: (response) => {
-				this.#inferPattern(historySegment(response, this.#intervalMs));
-				finish();
+		const query = this.#source.query({ fromMs, toMs, maxPoints: MAX_HISTORY_POINTS });
+		void this.#patternLoader.load(
+			{ ...query, filter: null },
+			{
+				loaded: (response) => {
+					this.#inferPattern(historySegment(response, this.#intervalMs));
+					finish();
+				},
+				missing: finish,
+				failed: finish,
 			},
-			missing: finish,
-			failed: finish,
-		});
+		);
 	}
 
 	/** Infers the pattern again if these are clearly more samples than before. */
@@ -236,7 +305,14 @@ export class AttributeTrack {
 
 	#live(): TrendSegment {
 		const nowMs = session.serverNow();
-		return this.#withPattern(liveSegment(this.buffer, lineIntervalMs(this.#source), nowMs), nowMs);
+		const live = liveSegment(this.buffer, lineIntervalMs(this.#source), nowMs, this.#liveValues());
+		return this.#withPattern(live, nowMs);
+	}
+
+	#liveValues(): SampleRing {
+		const { ring } = this.buffer;
+		if (!this.isFiltered) return ring;
+		return this.#liveFilter?.results() ?? new SampleRing(ring.stride, false);
 	}
 
 	#loaded({ fromMs, reachesPresent, response, toMs }: HistoryPiece): LoadedSegment | undefined {
@@ -245,7 +321,7 @@ export class AttributeTrack {
 	}
 
 	#stored(response: HistoryResponse, knownUntilMs: number): TrendSegment {
-		const segment = historySegment(response, this.#intervalMs);
+		const segment = { ...historySegment(response, this.#intervalMs), reasons: missingInputReasons(response) };
 		const pattern = this.#pattern;
 		if (pattern === undefined) return shifted(segment, this.buffer.offsetMs);
 		const silences = response.gaps.filter(({ from, to }) => to - from > pattern.breakMs);

@@ -1,17 +1,25 @@
+import type { SampleRing } from "../../../stores/streams/sample-ring.ts";
 import type { StreamBuffer } from "../../../stores/streams/stream-buffer.ts";
 import { GAP_INTERVALS, type TrendGap, type TrendSegment } from "./trend-segment.ts";
 
 /** A gap in the received samples is filled from history once it is this old. By then, the samples are stored. */
-const SETTLED_MS = 5_000;
+export const SETTLED_MS = 5_000;
 
 /**
  * Returns the live buffer as a segment in server time, starting after the last gap that is older than SETTLED_MS.
  *
  * The server may have samples that this client missed (lost connection, reduced delivery), so history supplies the
  * earlier part. Samples that are also missing from history remain a gap, with the reason if it is known.
+ *
+ * @param ring values that were computed from the buffer, to take the place of its own
  */
-export function liveSegment(buffer: StreamBuffer, intervalMs: number, serverNowMs: number): TrendSegment {
-	const { ring, offsetMs, gaps } = buffer;
+export function liveSegment(
+	buffer: StreamBuffer,
+	intervalMs: number,
+	serverNowMs: number,
+	ring: SampleRing = buffer.ring,
+): TrendSegment {
+	const { offsetMs, gaps } = buffer;
 	const settled = gaps.findLast((gap) => gap.to + offsetMs < serverNowMs - SETTLED_MS);
 	const serverGaps = gaps.map((gap) => ({
 		from: gap.from + offsetMs,

@@ -19,10 +19,18 @@ export class TrackSource {
 	attribute: AttributeSummary;
 	/** The live samples, in device time. */
 	buffer: StreamBuffer;
+	/** The expression that is applied to the stored samples. */
+	readonly filter: string | null;
 	readonly #seedMs: number;
 	#handle: StreamHandle | undefined;
 
-	constructor(sensor: SensorSummary, attribute: AttributeSummary, seedMs: number) {
+	constructor(
+		sensor: SensorSummary,
+		attribute: AttributeSummary,
+		seedMs: number,
+		filter: string | null = null,
+	) {
+		this.filter = filter;
 		this.sensor = sensor;
 		this.attribute = attribute;
 		this.#seedMs = seedMs;
@@ -62,6 +70,7 @@ export class TrackSource {
 			toMs: toMs - offsetMs,
 			maxPoints,
 			neighbours: true,
+			filter: this.filter,
 		};
 	}
 

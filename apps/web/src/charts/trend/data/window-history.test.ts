@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { ApiError } from "../../../api/api-error.ts";
 import type { HistoryQuery } from "../../../api/history-api.ts";
 import { WindowHistory } from "./window-history.ts";
 
@@ -57,4 +58,21 @@ it("rereads an expired window once", async () => {
 	history.expire(Date.now() + 1_000);
 	for (let tick = 0; tick < 20; tick++) await show(0, 1e5, 250);
 	expect(queries).toHaveLength(2);
+});
+
+it("asks again for a recording's window with too many samples only after it has changed", async () => {
+	const read = vi
+		.fn()
+		.mockRejectedValueOnce(new ApiError("too_many_samples", 422, ""))
+		.mockResolvedValue({});
+	const history = new WindowHistory({ now: Date.now, query: (plan) => plan, changed: () => {}, read });
+	const show = (toMs: number, forMs: number) => {
+		const signal = { isLive: false, liveFromMs: undefined, intervalMs: 1, stride: 1 };
+		history.ensure({ ...signal, fromMs: 0, toMs, nowMs: Date.now(), widthPx: 500 });
+		return vi.advanceTimersByTimeAsync(forMs);
+	};
+	for (let tick = 0; tick < 40; tick++) await show(1e9, 250);
+	expect([history.isRejected, read.mock.calls.length]).toEqual([true, 1]);
+	await show(1e5, 100);
+	expect([history.isRejected, history.isSharp, read.mock.calls.length]).toEqual([false, true, 2]);
 });

@@ -60,9 +60,21 @@ export class WindowHistory {
 		);
 	}
 
+	/** Whether the server cannot apply the filter to the last window. */
+	get isRejected(): boolean {
+		return this.error?.code === "too_many_samples" || this.error?.code === "invalid_expression";
+	}
+
 	ensure(need: HistoryNeed): void {
 		const hasMoved = need.fromMs !== this.#need?.fromMs || need.toMs !== this.#need.toMs;
+		const isZoomed = Math.abs(spanOf(need) - spanOf(this.#need)) >= 1;
 		this.#need = need;
+		if (this.isRejected && (need.isLive ? isZoomed : hasMoved)) {
+			this.error = undefined;
+			this.#loader.pause(0);
+		}
+		// The samples of a recording do not change, so the server would reject its window again.
+		if (this.isRejected && !need.isLive) return;
 		if (this.sharp !== undefined && !this.#isStale(this.sharp, need)) return;
 		if (Math.abs(need.nowMs - this.#requestedAtMs) >= MOVING_MS) this.#request();
 		if (!hasMoved) return;
@@ -136,6 +148,6 @@ export class WindowHistory {
 	}
 }
 
-function spanOf(piece: HistoryPiece | undefined): number {
+function spanOf(piece: Pick<HistoryPiece, "fromMs" | "toMs"> | undefined): number {
 	return piece === undefined ? 0 : piece.toMs - piece.fromMs;
 }

@@ -1,9 +1,12 @@
 /** The subset of Web Bluetooth that is used. TypeScript does not include its types. */
 export interface Bluetooth {
 	requestDevice(options: {
-		filters: readonly { services?: readonly string[]; namePrefix?: string }[];
+		filters?: readonly { services?: readonly string[]; namePrefix?: string }[];
+		acceptAllDevices?: boolean;
 		optionalServices: readonly string[];
 	}): Promise<BluetoothDevice>;
+	/** Returns the devices that the user has chosen before. Few browsers have it. */
+	getDevices?(): Promise<BluetoothDevice[]>;
 }
 
 export interface BluetoothDevice extends EventTarget {
@@ -24,6 +27,7 @@ export interface BluetoothService {
 
 export interface BluetoothCharacteristic extends EventTarget {
 	readonly value?: DataView;
+	readonly properties?: { readonly notify: boolean; readonly indicate: boolean };
 	readValue(): Promise<DataView>;
 	startNotifications(): Promise<unknown>;
 	writeValueWithResponse(value: Uint8Array<ArrayBuffer>): Promise<void>;

@@ -75,9 +75,12 @@ export function lanePlots(parts: readonly SignalGroup[]): LanePlot[] {
 	});
 }
 
-/** Returns the usual decimals of a known kind in its usual unit. Waveforms and other numbers follow their data. */
-export function usualDecimals({ group, signal: { attribute, type } }: SignalGroup): number | undefined {
-	if (type.waveform || group.shown.unit === "") return undefined;
+/** Returns the usual decimals of a known kind in its usual unit. Waveforms, filtered values and other numbers follow their data. */
+export function usualDecimals({
+	group,
+	signal: { attribute, filter, type },
+}: SignalGroup): number | undefined {
+	if (type.waveform || filter || group.shown.unit === "") return undefined;
 	const hasUsualUnit = attribute.unit === null || unitSymbol(attribute.unit) === unitSymbol(type.unit ?? "");
 	return hasUsualUnit ? group.digits : undefined;
 }

@@ -9,9 +9,10 @@ import { router } from "../../../stores/navigation/router.svelte.ts";
 import DialogButton from "../../../ui/dialog-button.svelte";
 import EventRow from "../events/event-row.svelte";
 import { eventAt } from "../events/event-search.ts";
+import FilterTag from "../filter/filter-tag.svelte";
 import LaneMenu from "../menu/lane-menu.svelte";
-import type { Lane } from "../view/view.ts";
-import type { ViewerSignal } from "../view/viewer-signals.ts";
+import { type Lane, withFilter } from "../view/view.ts";
+import { hasFigure, type ViewerSignal } from "../view/viewer-signals.ts";
 import type { ViewerState } from "../viewer-state.svelte.ts";
 import { groupKey, lanePlots, type SignalGroup } from "./lane-plots.ts";
 import LaneRow from "./lane-row.svelte";
@@ -35,8 +36,13 @@ interface Props {
 
 const { viewer, lane, signals, height, isKept, settings }: Props = $props();
 
+let article: HTMLElement;
 let isVisible = $state(false);
 let isMenuOpen = $state(false);
+let opensFilter = $state(false);
+$effect(() => {
+	if (!isMenuOpen) opensFilter = false;
+});
 const isDrawn = $derived(isVisible || viewer.drawsAll);
 
 const first = $derived(signals[0]!);
@@ -68,9 +74,10 @@ function hasNumber({ group, signal }: SignalGroup): boolean {
 	});
 }
 
-const hasFigure = $derived(first.type.tile === "map" || ["skeleton", "eye_gaze"].includes(first.type.type));
+const isFigure = $derived(hasFigure(first.type));
+const filteredSignal = $derived(signals.find(({ filter }) => filter !== null));
 const plots = $derived(lanePlots(parts.some(isPlotted) ? parts.filter(isPlotted) : parts.slice(0, 1)));
-const structureHeight = $derived((hasFigure ? 260 : 130) * (lane.isTall ? 2 : 1));
+const structureHeight = $derived((isFigure ? 260 : 130) * (lane.isTall ? 2 : 1));
 
 const latest = $derived.by(() => {
 	if (!reader?.labels) return undefined;
@@ -85,6 +92,17 @@ function touch(): void {
 	if (!isMeasured && first.groups.length > 0) viewer.touchedKey = first.key;
 }
 
+function editFilter(): void {
+	opensFilter = true;
+	isMenuOpen = true;
+}
+
+/** The button disappears with the filter, so the focus moves to the lane's menu. */
+function removeFilter(): void {
+	article.querySelector<HTMLElement>(".lane-menu")?.focus();
+	viewer.view.change((all) => withFilter(all, [first.key], null));
+}
+
 function reveal(element: HTMLElement): void {
 	element.scrollIntoView({ block: "center" });
 	untrack(touch);
@@ -92,12 +110,13 @@ function reveal(element: HTMLElement): void {
 </script>
 
 {#if isLoaded}
-	{#each signals as signal (`${signal.key}/${signal.type.type}`)}
+	{#each signals as signal (`${signal.key}/${signal.type.type}/${signal.filter}`)}
 		<LoadedSignal {viewer} {signal} {isVisible} />
 	{/each}
 {/if}
 
 <article
+	bind:this={article}
 	class="relative border-b border-line"
 	class:meant={isTargeted}
 	class:bg-plot={isMeasured && !viewer.isWall}
@@ -120,11 +139,11 @@ function reveal(element: HTMLElement): void {
 			{#snippet children(
 				close,
 			)}
-				<LaneMenu {viewer} {lane} {signals} {plots} {settings} {close} />
+				<LaneMenu {viewer} {lane} {signals} {plots} {settings} {opensFilter} {close} />
 			{/snippet}
 		</DialogButton>
 	{/if}
-	{#if signals.length === 1 && (hasFigure || kind === "structure")}
+	{#if signals.length === 1 && (isFigure || kind === "structure")}
 		<LaneRow height={structureHeight} legend={[]}>
 			{#snippet header()}
 				<h2>{first.name}</h2>
@@ -171,7 +190,11 @@ function reveal(element: HTMLElement): void {
 			{isDrawn}
 			lane={index === 0 ? lane : undefined}
 			height={lane.isTall ? height + 200 : height}
-		/>
+		>
+			{#if filteredSignal}
+				<FilterTag signal={filteredSignal} isWall={viewer.isWall} edit={editFilter} remove={removeFilter} />
+			{/if}
+		</LineRow>
 	{/each}
 </article>
 

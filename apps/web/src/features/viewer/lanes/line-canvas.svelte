@@ -32,6 +32,7 @@ const ranges: (ValueRange | undefined)[] = [];
 
 const readers = $derived(plot.lines.map(({ signal }) => viewer.readers.get(signal.key)));
 const isBusy = $derived(readers.some((reader) => reader?.isBusy !== false));
+const rejection = $derived(readers.find((reader) => reader?.samples?.isRejected)?.samples?.error);
 
 function styleOf({ axis, dash, token }: LaneLine, index: number): TrendLine {
 	return {
@@ -45,7 +46,13 @@ function styleOf({ axis, dash, token }: LaneLine, index: number): TrendLine {
 // The lines are replaced with each update of a sensor. As strings, they change only if the drawing does.
 const styles = $derived(JSON.stringify(plot.lines.map(styleOf)));
 const contents = $derived(
-	JSON.stringify([plot.units, low, high, readers.map((reader) => [reader?.version, reader?.shiftMs])]),
+	JSON.stringify([
+		plot.units,
+		plot.lines.map(({ signal }) => signal.filter),
+		low,
+		high,
+		readers.map((reader) => [reader?.version, reader?.shiftMs]),
+	]),
 );
 
 $effect(() => {
@@ -108,7 +115,16 @@ function draw(): void {
 	bind:clientWidth={width}
 	bind:clientHeight={height}
 ></div>
-{#if isEmpty}
+{#if rejection}
+	<p
+		class="time-area grid place-items-center overflow-hidden text-center text-xs pointer-events-none"
+		role="status"
+	>
+		<span class="px-2 rounded-md bg-surface-1 text-warn">
+			{rejection.code === "too_many_samples" ? "Too many samples to filter. Zoom in." : rejection.message}
+		</span>
+	</p>
+{:else if isEmpty}
 	<p class="time-area grid place-items-center text-caption pointer-events-none">
 		{isBusy ? "Loading history …" : "no value in this window"}
 	</p>

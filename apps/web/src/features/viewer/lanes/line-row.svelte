@@ -1,7 +1,9 @@
 <script lang="ts">
+import type { Snippet } from "svelte";
 import { stepSample } from "../../../charts/trend/nearest-sample.ts";
 import { decimalsInView, readingText } from "../../../charts/trend/value-scale.ts";
 import { toShown } from "../../../text/shown-unit.ts";
+import { word } from "../../../text/word.ts";
 import type { Lane } from "../view/view.ts";
 import type { ViewerState } from "../viewer-state.svelte.ts";
 import { groupKey, type LaneLine, type LanePlot, readingDecimals } from "./lane-plots.ts";
@@ -17,9 +19,11 @@ interface Props {
 	lane: Lane | undefined;
 	height: number;
 	isDrawn: boolean;
+	/** The end of the header. */
+	children: Snippet;
 }
 
-const { viewer, plot, lane, height, isDrawn }: Props = $props();
+const { viewer, plot, lane, height, isDrawn, children }: Props = $props();
 
 const { group, signal } = $derived(plot.lines[0]!);
 const label = $derived.by(() => {
@@ -28,9 +32,9 @@ const label = $derived.by(() => {
 	return `${own} of ${signal.sensor.sensor_name}`;
 });
 
-/** Returns the lane's limit, or else the owner's, which would cut off the other signals of an overlay. */
+/** Returns the lane's limit, or else the owner's, which would cut off the other signals of an overlay, or filtered values. */
 function limit(ofLane: number | null | undefined, ofSignal: number | null | undefined): number | null {
-	const stored = ofLane ?? (plot.title === "" ? null : ofSignal);
+	const stored = ofLane ?? (plot.title === "" || signal.filter !== null ? null : ofSignal);
 	return typeof stored === "number" ? toShown(group.shown, stored) : null;
 }
 
@@ -53,9 +57,10 @@ const reading = $derived.by(() => {
 		.join(", ");
 });
 const legend = $derived(
-	plot.lines.map(({ axis, dash, name, token }) => {
+	plot.lines.map(({ axis, dash, name, signal: { filter }, token }) => {
 		const unit = plot.units[axis] ? `(${plot.units[axis]})` : "";
-		return { dash, token, name: [plot.title, name, unit].filter(Boolean).join(" ") };
+		const note = filter === null ? "" : `· ${word("Filtered:")} ${filter}`;
+		return { dash, token, name: [plot.title, name, unit, note].filter(Boolean).join(" ") };
 	}),
 );
 
@@ -99,6 +104,7 @@ function step(timeMs: number, direction: 1 | -1): number | undefined {
 				{/each}
 			</ul>
 		{/if}
+		{@render children()}
 		{#if plot.title && lane}
 			<SignalStatus {viewer} {signal} />
 		{/if}

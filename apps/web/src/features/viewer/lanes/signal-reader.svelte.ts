@@ -77,9 +77,10 @@ export class SignalReader {
 	readonly reading: Reading | undefined = $derived.by(() => {
 		this.version;
 		if (this.#axis.cursorMs !== undefined || !this.#axis.live) return this.#sampleAt(this.timeMs);
-		const { attribute, type } = this.#signal();
+		const { attribute, filter, type } = this.#signal();
 		const isCurrent = this.facts?.state === "live" || (this.facts?.value.text ?? "—") !== "—";
 		if (!isCurrent) return undefined;
+		if (filter !== null) return this.#newestFiltered();
 		const { buffer } = this.track;
 		const latest = (index: number): number =>
 			buffer.length > 0 ? buffer.latest(index) : payloadNumber(type, attribute.last_value?.payload, index);
@@ -90,10 +91,10 @@ export class SignalReader {
 		this.#signal = signal;
 		this.#axis = axis;
 		this.#timeline = timeline;
-		const { attribute, groups, sensor, sensorId } = signal();
+		const { attribute, filter, groups, sensor, sensorId } = signal();
 		this.track =
 			groups.length > 0
-				? new AttributeTrack(sensor, attribute, axis.windowMs)
+				? new AttributeTrack(sensor, attribute, axis.windowMs, filter)
 				: new EventTrack(sensor, attribute);
 		$effect(() => () => this.track.close());
 		$effect(() => {
@@ -127,9 +128,19 @@ export class SignalReader {
 		return this.samples ? !this.samples.isSharp : this.track.loading;
 	}
 
+	/** Whether the reading has a number. */
+	get hasValue(): boolean {
+		return this.reading?.values.some(Number.isFinite) === true;
+	}
+
 	/** Returns the loaded samples, in the time of the axis. */
 	segments(): TrendSegment[] {
 		return this.samples?.segments().map((segment) => shifted(segment, -this.shiftMs)) ?? [];
+	}
+
+	#newestFiltered(): Reading | undefined {
+		const sample = this.samples?.newest();
+		return sample && { values: sample.values, isExact: sample.isExact };
 	}
 
 	/** A signal has no value before its first sample, however near that is. */

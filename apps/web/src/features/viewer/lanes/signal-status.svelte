@@ -1,6 +1,7 @@
 <script lang="ts">
 import { unknownReason } from "../../../charts/readout/unknown-reason.ts";
 import { fieldText } from "../../../charts/readout/value-text.ts";
+import { missingInputText } from "../../../charts/trend/data/missing-inputs.ts";
 import { session } from "../../../stores/session.svelte.ts";
 import { duration } from "../../../text/duration.ts";
 import { readableName } from "../../../text/readable-name.ts";
@@ -18,8 +19,15 @@ const OLD_MS = 60_000;
 const reader = $derived(viewer.readers.get(signal.key));
 const facts = $derived(viewer.axis.live ? reader?.facts : undefined);
 
-/** The reason why a connected sensor has no value. */
+/** The inputs for lack of which a formula has no value at the cursor. */
+const missingInputs = $derived.by(() => {
+	if (!signal.sensor.formula_id || !reader?.samples || reader.isBusy || reader.hasValue) return [];
+	return reader.samples.missingInputsAt(reader.timeMs);
+});
+
+/** The reason why a formula or a connected sensor has no value. */
 const reason = $derived.by(() => {
+	if (missingInputs.length > 0) return missingInputText(missingInputs);
 	if (facts?.value.text !== "—" || facts.state === "unavailable") return undefined;
 	return unknownReason(signal.attribute) ?? (facts.state === "unknown" ? facts.note : undefined);
 });
@@ -27,7 +35,7 @@ const reason = $derived.by(() => {
 /** The components of a vector that are states, such as whether a battery is charging. */
 const states = $derived(
 	signal.type.fields.flatMap((field, index) => {
-		if (field.states === undefined || !reader?.samples) return [];
+		if (field.states === undefined || !reader?.samples || signal.filter !== null) return [];
 		const { text } = fieldText(signal.type, index, reader.reading?.values[index] ?? Number.NaN, null);
 		return text === "—" ? [] : `${word(readableName(field.name))}: ${text}`;
 	}),

@@ -13,14 +13,16 @@ export interface Measured {
 	readonly sensor: SensorSummary;
 	readonly attribute: AttributeSummary;
 	readonly range: TimeRange;
+	readonly filter: string | null;
 }
 
-function pathOf(route: string, { attribute, range, sensor }: Measured, component: number): string {
+function pathOf(route: string, { attribute, filter, range, sensor }: Measured, component: number): string {
 	const offsetMs = sensor.clock_offset_ms ?? 0;
 	const query = new URLSearchParams({
 		from: (range.fromMs - offsetMs - ROUNDING_MS).toFixed(4),
 		to: (range.toMs - offsetMs + ROUNDING_MS).toFixed(4),
 	});
+	if (filter !== null) query.set("filter", filter);
 	if (component > 0) query.set("field", catalogued(attribute).fields[component]!.name);
 	const sensorId = encodeURIComponent(sensor.sensor_id);
 	const attributeId = encodeURIComponent(attribute.attribute_id);

@@ -23,7 +23,7 @@ interface Props extends Measured {
 	isSelection: boolean;
 }
 
-const { sensor, attribute, track, group, digits, range, isSelection }: Props = $props();
+const { sensor, attribute, filter, track, group, digits, range, isSelection }: Props = $props();
 
 /** A selection is requested after it has rested this long, in ms, so that a drag sends no requests. */
 const REST_MS = 150;
@@ -88,7 +88,7 @@ $effect.pre(() => {
 
 async function request(signal: AbortSignal): Promise<void> {
 	try {
-		const measured = { sensor, attribute, range };
+		const measured = { sensor, attribute, filter, range };
 		const summaries = await Promise.all(
 			group.components.map(({ index }) => readSummary(measured, index, signal)),
 		);

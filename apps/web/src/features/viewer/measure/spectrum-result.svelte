@@ -8,6 +8,7 @@ import { roundedText, significantText } from "../../../text/number-text.ts";
 import Loading from "../../../ui/loading.svelte";
 import Problem from "../../../ui/problem.svelte";
 import { saveText } from "../../../ui/save-text.ts";
+import FilterNote from "../filter/filter-note.svelte";
 import { type Measured, readSpectrum } from "./measure-api.ts";
 import SpectrumPlot from "./spectrum-plot.svelte";
 
@@ -59,6 +60,7 @@ function download(stepHz: number): void {
 </script>
 
 <h2 class="wrap-anywhere">Spectrum of {name}</h2>
+<FilterNote filter={measured.filter} />
 {#if group.components.length > 1}
 	<label class="field">
 		<span>Component</span>

@@ -1,16 +1,20 @@
 <script lang="ts">
 import { hasPulseBeats } from "@sensocto/protocol";
-import type { Snippet } from "svelte";
+import { type Snippet, untrack } from "svelte";
 import { compareHref } from "../../../charts/compare/compare-query.ts";
 import { downloadCsv } from "../../../charts/csv/download-csv.ts";
 import SampleTable from "../../../charts/trend/sample-table.svelte";
 import { sensorHref } from "../../../stores/navigation/route-match.ts";
 import { word } from "../../../text/word.ts";
+import Loading from "../../../ui/loading.svelte";
+import OnDemand from "../../../ui/on-demand.svelte";
 import AlarmDialog from "../../alerts/thresholds/alarm-dialog.svelte";
 import HrvDialog from "../../analysis/hrv-dialog.svelte";
+import FilterNote from "../filter/filter-note.svelte";
+import { filteredUnit } from "../filter/filtered-unit.ts";
 import type { LanePlot } from "../lanes/lane-plots.ts";
 import type { Lane } from "../view/view.ts";
-import type { ViewerSignal } from "../view/viewer-signals.ts";
+import { isFilterable, type ViewerSignal } from "../view/viewer-signals.ts";
 import type { ViewerState } from "../viewer-state.svelte.ts";
 import LaneLayout from "./lane-layout.svelte";
 import RawInspector from "./raw-inspector.svelte";
@@ -22,12 +26,16 @@ interface Props {
 	plots: readonly LanePlot[];
 	/** The form for a signal's name, colour and usual range. */
 	settings: Snippet<[signal: ViewerSignal, close: () => void]> | undefined;
+	/** Whether the menu starts with the filter. */
+	opensFilter: boolean;
 	close: () => void;
 }
 
-const { viewer, lane, signals, plots, settings, close }: Props = $props();
+const { viewer, lane, signals, plots, settings, opensFilter, close }: Props = $props();
 
-let page = $state<"menu" | "alarm" | "hrv" | "settings" | "table" | "raw">("menu");
+let page = $state<"menu" | "alarm" | "hrv" | "settings" | "table" | "raw" | "filter">(
+	untrack(() => (opensFilter ? "filter" : "menu")),
+);
 let chosenKey = $state<string>();
 let isSaving = $state(false);
 let statusText = $state("");
@@ -44,7 +52,7 @@ async function save(): Promise<void> {
 	isSaving = true;
 	statusText = "Loading samples …";
 	const { fromMs, toMs } = shown();
-	statusText = await downloadCsv(sensor, attribute, type, fromMs, toMs);
+	statusText = await downloadCsv(sensor, attribute, type, fromMs, toMs, signal.filter);
 	isSaving = false;
 }
 </script>
@@ -59,6 +67,9 @@ async function save(): Promise<void> {
 
 {#if page === "alarm"}
 	<h2>Alarm for {label} of {sensor.sensor_name}</h2>
+	{#if signal.filter !== null}
+		<p>This alarm checks the raw signal. For an alarm on the filtered one, keep it as a formula.</p>
+	{/if}
 	<AlarmDialog {sensorId} {attribute} {close} />
 {:else if page === "hrv"}
 	<HrvDialog
@@ -68,6 +79,17 @@ async function save(): Promise<void> {
 		window={shown()}
 		{close}
 	/>
+{:else if page === "filter"}
+	<OnDemand load={() => import("../filter/filter-form.svelte")} {close}>
+		{#snippet pending()}
+			<Loading />
+		{/snippet}
+		{#snippet children(
+			FilterForm,
+		)}
+			<FilterForm {viewer} signal={[signal, ...signals].find(isFilterable)!} {close} />
+		{/snippet}
+	</OnDemand>
 {:else if page === "settings"}
 	{@render settings?.(signal, close)}
 {:else}
@@ -92,6 +114,12 @@ async function save(): Promise<void> {
 			{/if}
 			<span>{reader?.facts?.note}</span>
 		</p>
+		{#if page !== "raw"}
+			<FilterNote filter={signal.filter} />
+		{/if}
+		{#if page === "menu" && signal.filter !== null}
+			<p>Alarms, HRV, Statistics and raw samples ignore the filter.</p>
+		{/if}
 	</div>
 	{#if page === "table" && reader?.samples}
 		<SampleTable
@@ -100,12 +128,16 @@ async function save(): Promise<void> {
 			timeText={(timeMs) => viewer.timeline.text(timeMs - reader.shiftMs)}
 			{type}
 			unit={attribute.unit}
+			shownOf={(field) => filteredUnit(signal, field)}
 			{label}
 		/>
 	{:else if page === "raw" && reader}
 		<RawInspector buffer={reader.track.buffer} {type} {label} />
 	{:else}
 		<div class="grid grid-cols-2 gap-1.5 *:px-1 phone:*:text-xs">
+			{#if isFilterable(signal)}
+				{@render opener("filter", "Filter", "lane-filter")}
+			{/if}
 			{@render opener("alarm", "Alarm", "lane-alarm")}
 			{#if ["ecg", "rr", "ppg"].includes(type.type)}
 				{@render opener("hrv", "Analyse HRV", `analyse-${attributeId}`)}
@@ -129,7 +161,9 @@ async function save(): Promise<void> {
 			</button>
 			{#if viewer.view.ownId === sensorId}
 				<a class="btn" href={compareHref([signal]) + rangeQuery}>Compare</a>
-				{@render opener("settings", "Display settings", "attribute-care")}
+				{#if !sensor.formula_id}
+					{@render opener("settings", "Display settings", "attribute-care")}
+				{/if}
 			{:else}
 				<a class="btn" href={sensorHref(sensorId)}>Open the sensor</a>
 			{/if}

@@ -1,9 +1,9 @@
 <script lang="ts">
 import { Attempt } from "../../../api/attempt.svelte.ts";
-import { signalKey } from "../../../charts/compare/compare-query.ts";
 import Problem from "../../../ui/problem.svelte";
+import CleanEeg from "../filter/clean-eeg.svelte";
 import { savePicture } from "../picture.ts";
-import { type Lane, withSignals } from "../view/view.ts";
+import { grouped, type Lane, withFilter } from "../view/view.ts";
 import type { ViewerState } from "../viewer-state.svelte.ts";
 
 interface Props {
@@ -19,8 +19,8 @@ const { viewer, title, href, close }: Props = $props();
 const attempt = new Attempt();
 const view = $derived(viewer.view);
 
-function arrange(lanes: readonly Lane[]): void {
-	view.change(() => lanes);
+function arrange(change: (all: readonly Lane[]) => readonly Lane[]): void {
+	view.change(change);
 	close();
 }
 </script>
@@ -38,20 +38,42 @@ function arrange(lanes: readonly Lane[]): void {
 	</button>
 	<a class="btn" href="{href}&wall=1" data-testid="wall">Wall display</a>
 	{#if view.ids.length > 1}
-		<button type="button" class="btn" data-testid="arrange-together" onclick={() => arrange(view.byUnit())}>
+		<button
+			type="button"
+			class="btn"
+			data-testid="arrange-together"
+			onclick={() => arrange(() => view.byUnit())}
+		>
 			One lane per unit
 		</button>
 		<button
 			type="button"
 			class="btn"
 			data-testid="arrange-stacked"
-			onclick={() => arrange(withSignals([], view.ids.map(signalKey)))}
+			onclick={() => arrange((all) => grouped(all, (key) => key))}
 		>
 			One lane per signal
 		</button>
 	{/if}
+	<CleanEeg {viewer} class="btn" done={close} />
+	{#if viewer.filtered.length > 0}
+		<button
+			type="button"
+			class="btn"
+			onclick={() =>
+				arrange((all) =>
+					withFilter(
+						all,
+						viewer.filtered.map(({ key }) => key),
+						null,
+					),
+				)}
+		>
+			Remove all filters
+		</button>
+	{/if}
 	{#if view.ownId !== undefined}
-		<button type="button" class="btn" onclick={() => arrange([])}>Reset the lanes</button>
+		<button type="button" class="btn" onclick={() => arrange(() => [])}>Reset the lanes</button>
 	{/if}
 	<a class="btn" href="/help/viewer#moving">Gestures and keys</a>
 </div>

@@ -3,18 +3,24 @@ import { filtered, type Lane, MAX_VIEW_SIGNALS } from "./view.ts";
 
 /**
  * Parses the `lanes` parameter, as in `a/ecg;tall,a/temp|b/temp;min=10;max=30`. Skips invalid and repeated parts.
+ * `filter=` has an expression whose `%`, `,` and `;` are percent-encoded.
+ * `filter` alone repeats the last one, which keeps the URL of an EEG short.
  *
  * @param sensorId the sensor of the signals that name none
  */
 export function readLanes(text: string | null, sensorId = ""): Lane[] {
+	let lastFilter: string | null = null;
 	const lanes = (text ?? "").split(",").map((part): Lane => {
 		const [names = "", ...options] = part.split(";");
 		const keys = names.split("|").map((name) => (name.includes("/") ? name : prefixOf(sensorId) + name));
+		const filter = options.includes("filter") ? lastFilter : readFilter(options);
+		lastFilter = filter ?? lastFilter;
 		return {
 			signals: keys.flatMap((key) => readSignals(key)).map(signalKey),
 			isTall: options.includes("tall"),
 			low: readLimit(options, "min="),
 			high: readLimit(options, "max="),
+			filter,
 		};
 	});
 	const seen = new Set<string>();
@@ -28,17 +34,26 @@ export function readLanes(text: string | null, sensorId = ""): Lane[] {
 /** Encodes lanes in the format that {@link readLanes} parses. */
 export function writeLanes(lanes: readonly Lane[], sensorId = ""): string {
 	const prefix = prefixOf(sensorId);
-	const written = lanes.map(({ high, isTall, low, signals }) => {
+	let lastFilter: string | null = null;
+	const written = lanes.map(({ filter, high, isTall, low, signals }) => {
 		const parts = [signals.map((key) => (key.startsWith(prefix) ? key.slice(prefix.length) : key)).join("|")];
 		if (isTall) parts.push("tall");
 		if (low !== null) parts.push(`min=${low}`);
 		if (high !== null) parts.push(`max=${high}`);
+		if (filter !== null)
+			parts.push(filter === lastFilter ? "filter" : `filter=${filter.replace(/[%,;]/g, encodeURIComponent)}`);
+		lastFilter = filter ?? lastFilter;
 		return parts.join(";");
 	});
 	return written.join(",");
 }
 
 const prefixOf = (sensorId: string): string => signalKey({ sensorId, attributeId: "" });
+
+function readFilter(options: readonly string[]): string | null {
+	const encoded = options.find((option) => option.startsWith("filter="))?.slice("filter=".length);
+	return encoded?.replace(/%(?:25|2C|3B)/gi, decodeURIComponent) || null;
+}
 
 function readLimit(options: readonly string[], name: string): number | null {
 	const limit = Number.parseFloat(

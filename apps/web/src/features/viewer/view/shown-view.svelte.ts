@@ -48,7 +48,7 @@ export class ShownView {
 	readonly ids: readonly SignalId[] = $derived(idsOf(this.#requested));
 
 	readonly signals: ReadonlyMap<string, ViewerSignal> = $derived(
-		viewerSignals(this.ids, this.sensors, this.#colorOf),
+		viewerSignals(this.ids, this.sensors, this.#colorOf, filtersOf(this.#requested)),
 	);
 
 	/** The signals that were deleted, or that the user may not see. */
@@ -83,7 +83,7 @@ export class ShownView {
 
 	/** Returns one lane for each unit of the view. */
 	byUnit(): Lane[] {
-		return grouped(this.ids.map(signalKey), (key) => this.signals.get(key)?.groups[0]?.shown.unit ?? key);
+		return grouped(this.#requested, (key) => this.signals.get(key)?.groups[0]?.shown.unit ?? key);
 	}
 
 	/** Changes the lanes in the URL. Back undoes that. */
@@ -91,6 +91,10 @@ export class ShownView {
 		router.addEntry();
 		router.setQuery({ lanes: writeLanes(apply(this.#arranged), this.ownId), signals: null, axis: null });
 	}
+}
+
+function filtersOf(lanes: readonly Lane[]): Map<string, string | null> {
+	return new Map(lanes.flatMap(({ filter, signals }) => signals.map((key) => [key, filter] as const)));
 }
 
 function idsOf(lanes: readonly Lane[]): SignalId[] {

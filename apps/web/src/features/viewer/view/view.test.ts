@@ -9,6 +9,7 @@ import {
 	moved,
 	overlaid,
 	separated,
+	withFilter,
 	without,
 	withSignals,
 } from "./view.ts";
@@ -22,6 +23,21 @@ it.each([
 	["overlays a signal", (lanes) => overlaid(lanes, "s/b", "s/d"), "a;min=0,c,d|b"],
 	["separates a signal", (lanes) => separated(lanes, "s/b"), "a;min=0,b,c,d"],
 	["enlarges a lane", (lanes) => changed(lanes, "s/c", { isTall: true }), "a|b;min=0,c;tall,d"],
+	[
+		"filters lanes, and drops their limits",
+		(lanes) => withFilter(lanes, ["s/b", "s/d"], "min(x,1)"),
+		"a|b;filter=min(x%2C1),c,d;filter",
+	],
+	[
+		"keeps the filter of a separated signal",
+		(lanes) => separated(withFilter(lanes, ["s/a"], "-x"), "s/b"),
+		"a;filter=-x,b;filter,c,d",
+	],
+	[
+		"groups only signals with one filter",
+		(lanes) => grouped(withFilter(lanes, ["s/c"], "-x"), () => ""),
+		"a|b|d,c;filter=-x",
+	],
 ])("%s", (_, change, expected) => {
 	expect(writeLanes(change(readLanes("a|b;min=0,c,d", "s")), "s")).toBe(expected);
 });
@@ -35,8 +51,13 @@ it("reads the lanes that it writes, whatever characters the IDs have", () => {
 			keys,
 			id,
 			fc.record({ isTall: fc.boolean(), low: limit, high: limit }),
-			(all, own, options) => {
-				const lanes = grouped(all, (key) => String(key.length % 3)).map((lane) => ({ ...lane, ...options }));
+			fc.array(fc.option(fc.oneof(id, fc.constantFrom("mean(x, 1s)", "%2C")))),
+			(all, own, options, filters) => {
+				const lanes = grouped(withSignals([], all), (key) => String(key.length % 3)).map((lane, index) => ({
+					...lane,
+					...options,
+					filter: filters[index] ?? null,
+				}));
 				expect(readLanes(writeLanes(lanes, own), own)).toEqual(lanes);
 			},
 		),

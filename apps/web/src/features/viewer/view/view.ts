@@ -6,13 +6,21 @@ export interface Lane {
 	/** Limits of the left value axis, in the stored unit of the first signal. A null limit is the signal's own. */
 	readonly low: number | null;
 	readonly high: number | null;
+	/** An expression in `x` that is applied to each of its signals. */
+	readonly filter: string | null;
 }
 
 /** Maximum number of signals in a view. A sensor cannot have more. */
 export const MAX_VIEW_SIGNALS = 256;
 
 /** Returns a lane with the default height and scale. */
-export const laneOf = (...signals: string[]): Lane => ({ signals, isTall: false, low: null, high: null });
+export const laneOf = (...signals: string[]): Lane => ({
+	signals,
+	isTall: false,
+	low: null,
+	high: null,
+	filter: null,
+});
 
 /** Appends a lane for each signal that is not in the view yet. */
 export function withSignals(lanes: readonly Lane[], keys: readonly string[]): Lane[] {
@@ -43,6 +51,14 @@ export function changed(lanes: readonly Lane[], key: string, change: Partial<Lan
 	return lanes.map((lane) => (lane.signals.includes(key) ? { ...lane, ...change } : lane));
 }
 
+/** Sets or removes the filter of the lanes of some signals. That removes their limits, which suited other values. */
+export function withFilter(lanes: readonly Lane[], keys: readonly string[], filter: string | null): Lane[] {
+	return lanes.map((lane) => {
+		const changes = lane.filter !== filter && lane.signals.some((key) => keys.includes(key));
+		return changes ? { ...lane, filter, low: null, high: null } : lane;
+	});
+}
+
 /** Moves the lane of a signal to the position of the lane of `target`. */
 export function moved(lanes: readonly Lane[], key: string, target: string): Lane[] {
 	const from = indexOf(lanes, key);
@@ -58,10 +74,19 @@ export function overlaid(lanes: readonly Lane[], key: string, target: string): L
 
 /** Moves an overlaid signal into a new lane below. */
 export function separated(lanes: readonly Lane[], key: string): Lane[] {
-	return without(lanes, key).toSpliced(indexOf(lanes, key) + 1, 0, laneOf(key));
+	const index = indexOf(lanes, key);
+	return without(lanes, key).toSpliced(index + 1, 0, {
+		...laneOf(key),
+		filter: lanes[index]?.filter ?? null,
+	});
 }
 
-/** Returns one lane for each group of signals, such as for each unit. */
-export function grouped(keys: readonly string[], groupOf: (key: string) => string): Lane[] {
-	return [...Map.groupBy(keys, groupOf).values()].map((signals) => laneOf(...signals));
+/** Returns one lane for each group of signals, such as for each unit. Each signal keeps its filter. */
+export function grouped(lanes: readonly Lane[], groupOf: (key: string) => string): Lane[] {
+	const all = lanes.flatMap(({ filter, signals }) => signals.map((key) => ({ key, filter })));
+	const groups = Map.groupBy(all, ({ filter, key }) => JSON.stringify([groupOf(key), filter]));
+	return [...groups.values()].map((group) => ({
+		...laneOf(...group.map(({ key }) => key)),
+		filter: group[0]!.filter,
+	}));
 }

@@ -7,6 +7,7 @@ import { distinctTokens } from "../../../charts/trend/line-style.ts";
 import { type PanelGroup, panelGroups } from "../../../charts/trend/panel-groups.ts";
 import { distinctNames } from "../../../stores/shown-names.ts";
 import { readableName, sentenceCase } from "../../../text/readable-name.ts";
+import { filteredUnit } from "../filter/filtered-unit.ts";
 
 /** A signal of a view that exists, and that the user may see. */
 export interface ViewerSignal extends SignalId {
@@ -21,7 +22,17 @@ export interface ViewerSignal extends SignalId {
 	readonly token: string;
 	/** Its plots. A signal of states, events or structures has none. */
 	readonly groups: readonly PanelGroup[];
+	/** The expression in `x` whose results are shown instead of its samples. */
+	readonly filter: string | null;
 }
+
+/** Whether a signal is shown as a map or a figure. */
+export const hasFigure = (type: AttributeType): boolean =>
+	type.tile === "map" || ["skeleton", "eye_gaze"].includes(type.type);
+
+/** Whether a signal is shown as lines only, so that it can have a filter. */
+export const isFilterable = ({ groups, type }: Pick<ViewerSignal, "groups" | "type">): boolean =>
+	groups.length > 0 && !hasFigure(type);
 
 /** Returns a distinct label for each attribute ID. Signals of one type are named after their IDs. */
 export function signalLabels(attributes: readonly AttributeSummary[]): Map<string, string> {
@@ -52,6 +63,7 @@ export function viewerSignals(
 	ids: readonly SignalId[],
 	sensors: readonly SensorSummary[],
 	colorOf: (sensorId: string) => string,
+	filters: ReadonlyMap<string, string | null> = new Map(),
 ): Map<string, ViewerSignal> {
 	const wanted = new Set(ids.map(signalKey));
 	const sensorNames = distinctNames(sensors.map(({ sensor_id, sensor_name }) => [sensor_id, sensor_name]));
@@ -73,6 +85,7 @@ export function viewerSignals(
 			const qualified = isImplied ? sensorName : `${sensorName}: ${label}`;
 			const name = sensors.length > 1 ? qualified : sentenceCase(label);
 			const groups = hasLabels(attribute) ? [] : panelGroups(type, attribute.unit);
+			const filter = isFilterable({ groups, type }) ? (filters.get(keyOf(attribute)) ?? null) : null;
 			const sensorToken = sensor.color ? seriesStyle(sensorId, sensor.color).token : colorOf(sensorId);
 			const token = attribute.color
 				? seriesStyle(sensorId, attribute.color).token
@@ -86,7 +99,11 @@ export function viewerSignals(
 				type,
 				label,
 				name,
-				groups,
+				groups: groups.map((group) => ({
+					...group,
+					shown: filteredUnit({ attribute, filter, type }, group.components[0]!.index),
+				})),
+				filter,
 				token,
 			};
 		});

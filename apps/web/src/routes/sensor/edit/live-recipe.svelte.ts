@@ -11,7 +11,7 @@ import { word } from "../../../text/word.ts";
 const textOf = ({ message, phrase }: SensorRecipe["misfits"][number]): string =>
 	phrase ? phraseText(phrase, word) : message;
 
-/** The edited recipe of a sensor that is fed by HTTP or MQTT, with a preview of its last messages. */
+/** The edited recipe of a device. If it uses HTTP or MQTT, there is a preview of its last messages. */
 export class LiveRecipe {
 	readonly #id: string;
 	/** The stored recipe on which the edits are based. */
@@ -33,6 +33,11 @@ export class LiveRecipe {
 		this.#id = sensorId;
 	}
 
+	/** Whether the recipe reads the lines that a board prints. */
+	get isBoard(): boolean {
+		return Object.values(this.recipe.columns ?? {}).some(({ pattern }) => pattern !== undefined);
+	}
+
 	change(recipe: Recipe): Promise<void> {
 		this.recipe = recipe;
 		return this.refresh();
@@ -43,6 +48,10 @@ export class LiveRecipe {
 		const turn = ++this.#latest;
 		try {
 			const { messages, misfits, offers } = await this.#load();
+			if (this.isBoard) {
+				this.problem = "";
+				return;
+			}
 			const read = await recipeApi.preview(this.#id, this.recipe);
 			const { assumedUnits, check } = await import("@sensocto/formats");
 			if (turn !== this.#latest) return;

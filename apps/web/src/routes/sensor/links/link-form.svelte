@@ -24,7 +24,7 @@ let other = $state("");
 const linked = $derived(new Set([sensor.sensor_id, ...links.map(({ sensor_id }) => sensor_id)]));
 const others = $derived(
 	directory.sensors
-		.filter(({ sensor_id }) => !linked.has(sensor_id))
+		.filter(({ formula_id, sensor_id }) => !formula_id && !linked.has(sensor_id))
 		.toSorted((a, b) => a.sensor_name.localeCompare(b.sensor_name)),
 );
 const change = (work: () => Promise<unknown>) =>

@@ -1,0 +1,151 @@
+import type { BaudSearch } from "@sensocto/boards";
+import type { BoardLink, LinkListener, LinkState } from "./board-link.ts";
+import { modelOf, type Serial, type SerialPort } from "./web-serial.ts";
+
+/** The default of 255 bytes overruns whenever the page is busy. This holds 10 s at 1 Mbit/s. */
+const BUFFER_BYTES = 1 << 20;
+
+/** Delay before a port is opened again, in ms. */
+const RETRY_MS = 2_000;
+
+/** Errors that a wrong baud rate causes. */
+const LINE_ERRORS = ["BreakError", "FramingError", "ParityError"];
+
+/** Reads a serial port until it is closed, through unplugged cables and changes of the baud rate. */
+export class UsbLink implements BoardLink {
+	readonly #serial: Serial;
+	readonly #model: string;
+	readonly #listener: LinkListener;
+	readonly #closing = new AbortController();
+	/** Ports that were connected at the same time as this board, and therefore belong to other boards. */
+	readonly #otherPorts = new WeakSet<SerialPort>();
+	readonly #finished: Promise<void>;
+	#port: SerialPort | undefined;
+	#search: BaudSearch;
+	#reader: ReadableStreamDefaultReader<Uint8Array> | undefined;
+	#cancelling: Promise<void> | undefined;
+	#wake = (): void => {};
+
+	/** @param board the chosen port, or only its model after a reload */
+	constructor(
+		serial: Serial,
+		board: { model: string; port?: SerialPort | undefined },
+		search: BaudSearch,
+		listener: LinkListener,
+	) {
+		this.#serial = serial;
+		this.#model = board.model;
+		this.#port = board.port;
+		this.#search = search;
+		this.#listener = listener;
+		serial.addEventListener("connect", ({ target }) => this.#plugged(target as SerialPort), this.#closing);
+		this.#finished = this.#run();
+	}
+
+	/** Continues with other baud rates. */
+	setSearch(search: BaudSearch): void {
+		this.#search = search;
+		this.#interruptWaiting();
+	}
+
+	close(): Promise<void> {
+		this.#closing.abort();
+		this.#interruptWaiting();
+		return this.#finished;
+	}
+
+	get #isClosed(): boolean {
+		return this.#closing.signal.aborted;
+	}
+
+	#interruptWaiting(): void {
+		this.#wake();
+		// The pending read reports the error of a stream that has already failed.
+		this.#cancelling = this.#reader?.cancel().catch(() => {});
+	}
+
+	#plugged(port: SerialPort): void {
+		if (this.#reader !== undefined) this.#otherPorts.add(port);
+		this.#wake();
+	}
+
+	async #run(): Promise<void> {
+		while (!this.#isClosed) {
+			const port = await this.#findPort();
+			const state = port === undefined ? "lost" : await this.#use(port);
+			if (this.#isClosed) return;
+			this.#listener.changed(state);
+			if (state !== "connecting") await this.#pause();
+		}
+	}
+
+	#pause(): Promise<void> {
+		return new Promise((resolve) => {
+			const timer = setTimeout(() => this.#wake(), RETRY_MS);
+			this.#wake = () => {
+				clearTimeout(timer);
+				resolve();
+			};
+		});
+	}
+
+	/** A board that is plugged in again has a new port. If several ports could be it, the user must choose. */
+	async #findPort(): Promise<SerialPort | undefined> {
+		// A permissions policy that forbids the interface leaves no port to use.
+		const ports = await this.#serial.getPorts().catch(() => []);
+		const candidates = ports.filter((port) => modelOf(port) === this.#model && !this.#otherPorts.has(port));
+		if (candidates.length === 1) this.#port = candidates[0];
+		if (!candidates.some((port) => port === this.#port)) return undefined;
+		for (const port of candidates) if (port !== this.#port) this.#otherPorts.add(port);
+		return this.#port;
+	}
+
+	/** Opens, reads and closes the port. Returns the state that follows. */
+	async #use(port: SerialPort): Promise<LinkState> {
+		const baudRate = this.#search.rate;
+		try {
+			await port.open({ baudRate, bufferSize: BUFFER_BYTES });
+		} catch {
+			// The port has just worked at another rate, so its driver probably lacks this one.
+			return this.#search.skip() ? "connecting" : "refused";
+		}
+		await this.#listener.opened();
+		this.#search.restart();
+		if (!this.#isClosed) this.#listener.changed("open");
+		const isWanted = (): boolean => !this.#isClosed && this.#search.rate === baudRate;
+		let state: LinkState = "open";
+		while (state === "open") {
+			state = port.readable === null ? "lost" : await this.#read(port.readable, isWanted);
+			this.#listener.interrupted();
+		}
+		// Until then, the port would return the cancelled stream again.
+		await this.#cancelling;
+		// Closing can fail only if the device is gone, which releases the port too.
+		await port.close().catch(() => {});
+		return state;
+	}
+
+	/** Reads one stream of the port. Returns `open` after a non-fatal error, upon which the port provides a new stream. */
+	async #read(stream: ReadableStream<Uint8Array>, isWanted: () => boolean): Promise<LinkState> {
+		const reader = stream.getReader();
+		this.#reader = reader;
+		try {
+			while (isWanted()) {
+				const { done, value } = await reader.read();
+				if (done) break;
+				this.#search.take(value, performance.now());
+				this.#listener.bytes(value);
+			}
+			return "connecting";
+		} catch (error) {
+			if (!(error instanceof DOMException)) throw error;
+			if (error.name === "BufferOverrunError") return "open";
+			if (!LINE_ERRORS.includes(error.name)) return "lost";
+			this.#search.takeError(performance.now());
+			return "open";
+		} finally {
+			this.#reader = undefined;
+			reader.releaseLock();
+		}
+	}
+}
