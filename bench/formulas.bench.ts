@@ -6,11 +6,13 @@ import { promisify } from "node:util";
 import { type Block, Formula } from "../packages/formulas/src/index.ts";
 import { SeededRng } from "../packages/testkit/src/seeded-rng.ts";
 import type { BenchContext, Metric, Result } from "./benchmark.ts";
+import { liveMetrics } from "./formulas/live.ts";
+import { storedMetrics } from "./formulas/stored.ts";
 import { ratioOf, spreadOf } from "./statistics.ts";
 
 export const name = "formulas";
 export const description =
-	"CPU time of the formula engine for four hours of a simulated EEG channel at 250 Hz, in pages of 8 192 samples. SciPy and pandas compute the same values from one array";
+	"CPU time of the formula engine for four hours of a simulated EEG channel at 250 Hz, in pages of 8 192 samples. SciPy and pandas compute the same values from one array. Also measures filtered overviews of stored samples, the delay of a live formula, and the cost of 200 formulas that are not viewed";
 
 const RATE_HZ = 250;
 const SAMPLES = 4 * 3_600 * RATE_HZ;
@@ -27,7 +29,7 @@ interface Measured {
 
 type Turn = Readonly<Record<string, Measured>>;
 
-export async function run({ peers, repeats }: BenchContext): Promise<Result> {
+export async function run({ peers, repeats, root }: BenchContext): Promise<Result> {
 	const eeg = simulatedEeg();
 	const missing = peers?.includes("SciPy") === false ? "SciPy was not selected" : await checkScipy();
 	const turns: Turn[] = [];
@@ -50,6 +52,8 @@ export async function run({ peers, repeats }: BenchContext): Promise<Result> {
 		metrics[`${title}, SciPy`] = spreadOf(peerTurns.map(cost), "ns/sample");
 		metrics[`${title}, CPU time relative to SciPy`] = ratioOf(turns, peerTurns, cost);
 	}
+	Object.assign(metrics, await storedMetrics(CASES.filters, repeats));
+	Object.assign(metrics, await liveMetrics(root, CASES["band power"], repeats));
 	return {
 		metrics,
 		missingPeers: missing === undefined ? [] : [missing],

@@ -105,7 +105,13 @@ export const TARGETS: Readonly<Record<string, Targets>> = {
 	},
 	crowd: { "*: worst /health/live": NO_SLOWER, "history readers: rejected": atMost(0) },
 	"documents-1000": { "1 000 documents": atMost(400), "longest block": NO_SLOWER },
-	formulas: { "*, CPU time relative to SciPy": atMost(2) },
+	formulas: {
+		"*, CPU time relative to SciPy": atMost(2),
+		"1 h, time relative to reading the raw samples": atMost(1.3),
+		"10 h, time relative to 1 h": atMost(11),
+		"age of a focused value, beyond its input's": atMost(120),
+		"200 unwatched formulas, CPU time relative to none": atMost(1.1),
+	},
 	"fan-1-100": {
 		"ratio to Socket.IO": atLeast(15),
 		"ratio to Mosquitto": atLeast(15),
