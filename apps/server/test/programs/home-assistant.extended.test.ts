@@ -173,7 +173,8 @@ describeWith(PYTHON, "Home Assistant", () => {
 			/(?:WARNING|ERROR) .*\[\S*(?:mqtt|sensor|influxdb|template|entity|core)\S*\].*/g,
 		);
 		// The test itself has stopped the broker and the server. A server error is also logged as "Cannot connect".
-		const outage = /MQTT server|Cannot connect to InfluxDB.*Connection refused|Resumed, lost/;
+		const outage =
+			/MQTT server|client is not currently connected|Cannot connect to InfluxDB.*Connection refused|Resumed, lost/;
 		return (lines ?? []).filter((line) => !outage.test(line));
 	}
 
