@@ -159,6 +159,12 @@ async function sensorStory(ask: Ask, ann: { token: string }): Promise<void> {
 	const { mapping } = await ask("POST", "/api/message-mappings", { body: field });
 	await ask("GET", "/api/message-mappings");
 	await ask("DELETE", `/api/message-mappings/${mapping.id}`);
+	const doubled = { expression: "2 * x", inputs: { x: { sensor_id: "gift", attribute_id: "temp" } } };
+	await ask("POST", "/api/formulas/preview", { body: doubled });
+	const { formula } = await ask("POST", "/api/formulas", { body: { ...doubled, name: "Doubled" } });
+	await ask("PATCH", `/api/formulas/${formula.id}`, { body: { name: "Twice" } });
+	await ask("GET", "/api/formulas");
+	for (const method of ["GET", "DELETE"]) await ask(method, `/api/formulas/${formula.id}`);
 	const bound = { sensor_id: "gift", attribute_id: "temp", above: 30 };
 	const { threshold } = await ask("POST", "/api/me/thresholds", { body: bound });
 	await ask("PATCH", `/api/me/thresholds/${threshold.id}`, { body: { muted_for_min: 60 } });
