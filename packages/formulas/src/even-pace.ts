@@ -1,4 +1,5 @@
 import { median } from "@sensocto/signals";
+import { overlappingRateHz } from "./overlapping-pace.ts";
 
 /** The clock of an evenly sampled signal. */
 export interface EvenPace {
@@ -58,6 +59,8 @@ const INTEGER_WITHIN = 0.002;
  * @param intervals the sorted intervals between the times
  */
 export function evenPaceOf(times: Float64Array, intervals: Float64Array): EvenPace | null {
+	const overlappingHz = overlappingRateHz(times);
+	if (overlappingHz !== null) return { rateHz: rounded(overlappingHz), arrivalMs: 1_000 / overlappingHz };
 	const ends = packetEnds(times, arrivalMsOf(intervals) / 4).slice(-MAX_ARRIVALS);
 	if (ends.length <= PARTS) return null;
 	const spans = ends
@@ -75,8 +78,12 @@ export function evenPaceOf(times: Float64Array, intervals: Float64Array): EvenPa
 	const rateHz = rateOf(segments);
 	if (!isSteady(segments, rateHz)) return null;
 	if (wanderMs(delaysOf(times, ends, 1_000 / rateHz)) > MAX_WANDER * arrivalMs) return null;
+	return { rateHz: rounded(rateHz), arrivalMs };
+}
+
+function rounded(rateHz: number): number {
 	const isInteger = Math.abs(Math.round(rateHz) / rateHz - 1) < INTEGER_WITHIN;
-	return { rateHz: isInteger ? Math.round(rateHz) : Number(rateHz.toPrecision(5)), arrivalMs };
+	return isInteger ? Math.round(rateHz) : Number(rateHz.toPrecision(5));
 }
 
 /** Returns roughly the time between two arrivals. */

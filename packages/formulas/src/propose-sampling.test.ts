@@ -56,6 +56,15 @@ it.each([
 	}),
 );
 
+it("finds the rate of packets whose evenly spaced samples overlap", () =>
+	withSeed((rng) => {
+		const delaysMs = Array.from({ length: 400 }, () => 25 * rng.next());
+		const timeOf = (index: number) =>
+			Math.round(START_MS + index / 0.256 + delaysMs[Math.floor(index / 12)]!);
+		const times = Float64Array.from({ length: 4_800 }, (_, index) => timeOf(index)).sort();
+		expect(proposeSampling(times)).toEqual({ rateHz: expect.closeTo(256, -0.5), maxGapS: 2 });
+	}));
+
 it("proposes no rate for random events, or for heartbeats whose rate drifts", () =>
 	withSeed((rng) => {
 		const events = timesOf(2_000, () => -200 * Math.log(1 - rng.next()));
