@@ -121,7 +121,7 @@ async function sensorStory(ask: Ask, ann: { token: string }): Promise<void> {
 		"GET",
 		"/api/sensors/strap/attributes/rr/statistics?from=2026-01-01&to=2026-01-02&meter=lifetime",
 	);
-	for (const route of ["summary", "spectrum"])
+	for (const route of ["summary", "spectrum", "spectrogram"])
 		await ask("GET", `/api/sensors/strap/attributes/rr/${route}?from=0&to=${Date.now()}`);
 	await ask("DELETE", `${corrections}/${correction.id}`);
 	for (const part of ["", "/csv"]) await ask("GET", `/api/reports/conditions${part}?sensors=strap`);

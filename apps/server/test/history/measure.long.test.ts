@@ -13,7 +13,7 @@ let ann: Caller;
 let bob: Caller;
 
 /** Imports 2 000 rows: a ramp, a tone at an eighth of the rate, and a constant. */
-async function importRows(sensor: string, stepMs: number) {
+async function importRows(sensor: string, stepMs: number, change = (rows) => rows) {
 	const rows = Array.from({ length: 2_000 }, (_, index) => [
 		START + index * stepMs,
 		index,
@@ -22,7 +22,7 @@ async function importRows(sensor: string, stepMs: number) {
 	]);
 	const body = new FormData();
 	body.set("sensor", sensor);
-	body.set("file", new Blob([`time_ms,ramp,tone,flat\n${rows.join("\n")}\n`]), "rows.csv");
+	body.set("file", new Blob([`time_ms,ramp,tone,flat\n${change(rows).join("\n")}\n`]), "rows.csv");
 	const headers = { authorization: `Bearer ${ann.token}` };
 	const job = (await (await fetch(`${server.url}/api/imports`, { method: "POST", body, headers })).json())
 		.import;
@@ -35,6 +35,17 @@ beforeAll(async () => {
 	[ann, bob] = [await Caller.user(server, "Ann"), await Caller.user(server, "Bob")];
 	await importRows("fast", 0.25);
 	await importRows("slow", 125);
+	// The tone is unknown for 160 samples, 80 rows are missing, and the constant is 6 twice for one sample.
+	await importRows("holes", 10, (rows) =>
+		rows
+			.map(([time, index, tone]) => [
+				time,
+				index,
+				index >= 400 && index < 560 ? "NaN" : tone,
+				index % 700 === 699 ? 6 : 5,
+			])
+			.toSpliced(1_200, 80),
+	);
 });
 afterAll(() => server?.stop());
 
@@ -64,6 +75,48 @@ describe("a time range", () => {
 		const { spectrum } = await read(`tone/spectrum?${ALL}`);
 		expect(spectrum).toMatchObject({ rate_hz: 4_000, segment: 512, peak_hz: 500 });
 		expect(spectrum.density.reduce((sum, each) => sum + each) * spectrum.step_hz).toBeCloseTo(3 ** 2 / 2, 4);
+	});
+
+	it("counts missing and unknown samples as gaps, also at its edges", async () => {
+		const details = async (path, fromMs, toMs) =>
+			(await read(`${path}/summary?details=true&from=${START + fromMs}&to=${START + toMs}`, "holes")).details;
+		expect(await details("tone", 0, 19_990)).toMatchObject({
+			gaps: 2,
+			gaps_ms: 1_610 + 810,
+			max_step_ms: 10,
+		});
+		expect(await details("tone", 5_000, 9_000)).toMatchObject({ gaps: 1, gaps_ms: 600 });
+		expect(await details("tone", 4_500, 5_000)).toMatchObject({ gaps: 1, gaps_ms: 500, sd: null });
+		expect(await details("ramp", 0, 20)).toEqual({ gaps: 0, gaps_ms: 0, max_step_ms: 10, sd: 1 });
+	});
+
+	it("has a spectrum between its gaps only on request", async () => {
+		expect((await read(`tone/spectrum?${ALL}`, "holes")).problem).toBe("gaps");
+		const { spectrum } = await read(`tone/spectrum?${ALL}&between_gaps=true`, "holes");
+		expect(spectrum).toMatchObject({ rate_hz: 100, segment: 512, peak_hz: 12.5, gaps: 2, used: 640 + 720 });
+		expect(spectrum.density.reduce((sum, each) => sum + each) * spectrum.step_hz).toBeCloseTo(3 ** 2 / 2, 4);
+	});
+
+	it("has a spectrogram whose columns leave the gaps free", async () => {
+		const { columns, step_hz } = (await read(`tone/spectrogram?${ALL}&segment=64`, "holes")).spectrogram;
+		expect(columns).toHaveLength(11 + 19 + 21);
+		expect(columns.slice(10, 12).map(({ from, to }) => [from - START, to - START])).toEqual([
+			[3_360, 3_680],
+			[5_760, 6_080],
+		]);
+		for (const { density } of columns) expect(density[12.5 / step_hz] * step_hz).toBeCloseTo(3, 3);
+	});
+
+	it("has every change of a value, unless the changes are too many", async () => {
+		const flat = await read(`flat/history?${ALL}&changes=true&max_points=10`, "holes");
+		expect(flat).toMatchObject({
+			changes: true,
+			t0: START,
+			dt: [0, 6_990, 7_000, 13_990, 14_000, 19_990],
+			v: [5, 6, 5, 6, 5, 5],
+		});
+		const ramp = await read(`ramp/history?${ALL}&changes=true&max_points=10`, "holes");
+		expect([ramp.changes, ramp.decimated]).toEqual([undefined, true]);
 	});
 
 	it.each([

@@ -1,5 +1,5 @@
 /** A longer interval, in mean intervals, lacks a sample. A lost sample gives 2, and the rest is left for jitter. */
-const MAX_STEP = 1.75;
+export const MAX_STEP = 1.75;
 
 /** With a larger share of long intervals, a signal has no rate from which gaps could deviate. This is a guess. */
 const MAX_GAP_SHARE = 0.05;

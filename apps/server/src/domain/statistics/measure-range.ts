@@ -1,8 +1,10 @@
-import type { RangeSpectrum, RangeSummary } from "@sensocto/protocol/schemas";
+import type { RangeSpectrogram, RangeSpectrum, RangeSummary } from "@sensocto/protocol/schemas";
 import type { TimeRange } from "@sensocto/signals";
 import { clipRanges } from "../../policy/grants.ts";
 import { filterOf, type Minutes, type Signal } from "../reading/signal.ts";
-import { spectrumOfRange } from "./range-spectrum.ts";
+import { detailsOfRange } from "./range-details.ts";
+import { spectrogramOfRange } from "./range-spectrogram.ts";
+import { type SpectrumOptions, spectrumOfRange } from "./range-spectrum.ts";
 import { type Selection, summariseRange } from "./range-summary.ts";
 
 /** A range of device time in ms, which includes both ends. */
@@ -10,19 +12,33 @@ interface RangeQuery extends TimeRange {
 	readonly field?: string | undefined;
 }
 
-/** Returns the count, extremes and mean of the readable part of a range. */
-export function readSummary(signal: Signal, query: RangeQuery): Promise<RangeSummary> {
-	return measure(signal, query, async (summary) => summary);
+interface SummaryQuery extends RangeQuery {
+	readonly details?: boolean | undefined;
+	readonly max_gap_ms?: number | undefined;
+}
+
+/** Returns the count, extremes and mean of the readable part of a range, and on request its spread and gaps. */
+export function readSummary(signal: Signal, query: SummaryQuery): Promise<RangeSummary> {
+	return measure(signal, query, async (summary, minutes, selection) => {
+		if (!query.details) return summary;
+		return { ...summary, details: await detailsOfRange(minutes, selection, summary, query.max_gap_ms) };
+	});
 }
 
 /** Returns the power spectrum of the readable part of a range. */
-export function readSpectrum(
-	signal: Signal,
-	query: RangeQuery,
-	segment: number | undefined,
-): Promise<RangeSpectrum> {
+export function readSpectrum(signal: Signal, query: RangeQuery & SpectrumOptions): Promise<RangeSpectrum> {
 	return measure(signal, query, (summary, minutes, selection) =>
-		spectrumOfRange(minutes, selection, summary, segment),
+		spectrumOfRange(minutes, selection, summary, query),
+	);
+}
+
+/** Returns the spectrogram of the readable part of a range. */
+export function readSpectrogram(
+	signal: Signal,
+	query: RangeQuery & Pick<SpectrumOptions, "segment">,
+): Promise<RangeSpectrogram> {
+	return measure(signal, query, (summary, minutes, selection) =>
+		spectrogramOfRange(minutes, selection, summary, query.segment),
 	);
 }
 

@@ -1,5 +1,5 @@
 import { SPECTRUM_LIMITS } from "@sensocto/protocol";
-import { rangeSpectrumSchema, rangeSummarySchema } from "@sensocto/protocol/schemas";
+import { rangeSpectrogramSchema, rangeSpectrumSchema, rangeSummarySchema } from "@sensocto/protocol/schemas";
 import type { FastifyReply } from "fastify";
 import { z } from "zod";
 import type { Signal } from "../../domain/reading/signal.ts";
@@ -9,7 +9,7 @@ import { filterParameter } from "../history/filter-parameters.ts";
 import { preciseInstant } from "../history/instant.ts";
 import { checkRange, sharedOnly } from "../history/requested-range.ts";
 import { type HistoryAccessContext, requestedSignal, type SignalRequest } from "./history-access.ts";
-import { historyParams } from "./sensor-routes.ts";
+import { flag, historyParams } from "./sensor-routes.ts";
 
 const querystring = z.object({
 	from: preciseInstant.describe(
@@ -39,7 +39,7 @@ interface MeasureRequest extends SignalRequest {
 
 /** Registers the routes that measure a time range of a signal. */
 export function measureRoutes(app: TypedApp, context: MeasureRoutesContext): void {
-	const { readSpectrum, readSummary } = context.statistics;
+	const { readSpectrogram, readSpectrum, readSummary } = context.statistics;
 	const open = (request: MeasureRequest, reply: Pick<FastifyReply, "raw">): Promise<Signal> => {
 		checkRange(request.query.from, request.query.to);
 		return requestedSignal(context, request, reply);
@@ -58,7 +58,16 @@ export function measureRoutes(app: TypedApp, context: MeasureRoutesContext): voi
 			schema: {
 				...common,
 				summary: "Get the count, extremes and mean of a time range",
-				querystring,
+				querystring: querystring.extend({
+					details: flag.describe("With `true`, the response has the standard deviation and the gaps."),
+					max_gap_ms: z.coerce
+						.number()
+						.positive()
+						.optional()
+						.describe(
+							"For `details` of a slow or irregular signal: the longest interval that is no gap. Default: three typical intervals.",
+						),
+				}),
 				response: { 200: rangeSummarySchema },
 			},
 		},
@@ -72,10 +81,31 @@ export function measureRoutes(app: TypedApp, context: MeasureRoutesContext): voi
 			schema: {
 				...common,
 				summary: "Get the power spectrum of a time range",
-				querystring: querystring.extend({ segment }),
+				querystring: querystring.extend({
+					segment,
+					between_gaps: flag.describe(
+						"With `true`, jitter is no gap, and the segments between gaps are used.",
+					),
+				}),
 				response: { 200: rangeSpectrumSchema },
 			},
 		},
-		async (request, reply) => readSpectrum(await open(request, reply), request.query, request.query.segment),
+		async (request, reply) => readSpectrum(await open(request, reply), request.query),
+	);
+
+	app.get(
+		"/api/sensors/:id/attributes/:attribute/spectrogram",
+		{
+			config,
+			schema: {
+				...common,
+				summary: "Get the spectrogram of a time range",
+				querystring: querystring.extend({
+					segment: segment.describe("Samples per segment, a power of two. Default: at most 512."),
+				}),
+				response: { 200: rangeSpectrogramSchema },
+			},
+		},
+		async (request, reply) => readSpectrogram(await open(request, reply), request.query),
 	);
 }

@@ -7,6 +7,7 @@ import {
 } from "@sensocto/protocol/schemas";
 import type { Ref } from "@sensocto/supervision";
 import { z } from "zod";
+import { onlyChanges } from "../../domain/reading/only-changes.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { SensorAudience } from "../../domain/sensor-index/sensor-audience.ts";
 import type { SensorsStateAgent } from "../../domain/sensors/listing/sensors-state-agent.ts";
@@ -59,7 +60,7 @@ export const historyParams = sensorParams.extend({
 		.describe("Attribute id, or the name its device gave it."),
 });
 
-const flag = z.stringbool({ truthy: ["true"], falsy: ["false"], case: "sensitive" }).optional();
+export const flag = z.stringbool({ truthy: ["true"], falsy: ["false"], case: "sensitive" }).optional();
 
 const historyQuery = z.object({
 	from: instant
@@ -77,6 +78,9 @@ const historyQuery = z.object({
 		.describe("A range with more samples is downsampled to the minimum and maximum of equal intervals."),
 	extremes: flag.describe("With `true`, a downsampled vector keeps the minimum and maximum of each field."),
 	neighbours: flag.describe("With `true`, the points include the nearest sample before and after the range."),
+	changes: flag.describe(
+		"With `true`, the points are only the samples at which the value changes, if they fit.",
+	),
 	outages: flag.describe("With `true`, the response has `outages`."),
 	filter: filterParameter,
 	shared_only: sharedOnly,
@@ -232,6 +236,7 @@ export async function sensorRoutes(app: TypedApp, context: SensorRoutesContext):
 		async (request, reply) => {
 			const { id } = request.params;
 			const {
+				changes,
 				extremes,
 				max_points: maxPoints,
 				neighbours = false,
@@ -243,7 +248,8 @@ export async function sensorRoutes(app: TypedApp, context: SensorRoutesContext):
 			const signal = await requestedSignal(context, request, reply);
 			const points = { maxPoints, keepsExtremes: extremes, acceptsFallback: true };
 			const overview = await signal.overview({ from, to }, points);
-			const answer = await signal.neighbours(overview, { maxPoints, neighbours, outages });
+			const inside = changes ? await onlyChanges(signal, overview, maxPoints) : overview;
+			const answer = await signal.neighbours(inside, { maxPoints, neighbours, outages });
 			const start = signal.readable[0]?.from ?? null;
 			return { ...answer, ...((start === null || start > from) && { shared_from: start }) };
 		},

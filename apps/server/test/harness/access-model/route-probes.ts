@@ -37,6 +37,8 @@ const FULL_ACCESS = /^\/api\/(admin|sensors|older-sensors|export)\b/;
 const HISTORY = "/api/sensors/:id/attributes/:attribute/history";
 const STATISTICS = "/api/sensors/:id/attributes/:attribute/statistics";
 const SUMMARY = "/api/sensors/:id/attributes/:attribute/summary";
+const SPECTROGRAM = "/api/sensors/:id/attributes/:attribute/spectrogram";
+const SPECTRUM = "/api/sensors/:id/attributes/:attribute/spectrum";
 
 const dateOf = (ms: number): string => new Date(ms).toISOString().slice(0, 10);
 
@@ -120,8 +122,15 @@ function candidates(subjects: Subjects): Record<string, readonly unknown[]> {
 			{},
 			{ ...forPlots, max_points: 4 },
 			{ ...forPlots, filter: subjects.filter },
+			{ ...forPlots, changes: true },
 			...instants,
 		]),
+		...all(SUMMARY, [{ from: subjects.from, to: subjects.to, details: true }]),
+		...all(SPECTROGRAM, [{ from: subjects.from, to: subjects.to }]),
+		...all(
+			SPECTRUM,
+			[{}, { between_gaps: true }].map((choice) => ({ from: subjects.from, to: subjects.to, ...choice })),
+		),
 		// A meter reads the most samples and has every value, so one query is enough.
 		...all(STATISTICS, [
 			{ from: dateOf(subjects.from), to: dateOf(subjects.to), zone: "UTC", meter: "lifetime" },
@@ -291,7 +300,9 @@ export async function probeRoutes(world: World, name: string, caller = world.as(
 		const ownNotes = notes.filter(([, { author }]) => author === name).map(([found]) => found);
 		const repeated = [...inRequest, ...ownNotes];
 		// The mean of two readable markers can equal a hidden one. The twin test covers means.
-		const searched = [STATISTICS, SUMMARY].includes(route.url) ? text.replace(/"mean":[\d.]+/g, "") : text;
+		const searched = [STATISTICS, SUMMARY].includes(route.url)
+			? text.replace(/"(mean|sd|gaps_ms|max_step_ms)":[\d.]+/g, "")
+			: text;
 		return markers.leaks(
 			source,
 			searched,

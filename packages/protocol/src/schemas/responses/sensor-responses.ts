@@ -176,6 +176,10 @@ export const historySchema = z.object({
 		.literal(true)
 		.optional()
 		.describe("Set if the range has more samples than one request can read, so the result is partial."),
+	changes: z
+		.literal(true)
+		.optional()
+		.describe("Set if the points are the first sample, every change of the value, and the last sample."),
 	filter: appliedFilter,
 	missing_inputs: z
 		.array(z.object({ input: z.string(), from: z.number(), to: z.number() }))

@@ -51,6 +51,16 @@ export const rangeSummarySchema = z.object({
 	max: value,
 	mean: value.describe("Each sample has the same weight."),
 	exact: z.boolean().describe("False if samples have expired. Only their whole minutes are then included."),
+	details: z
+		.object({
+			sd: value.describe("The sample standard deviation, as in pandas."),
+			gaps: z.int().describe("Number of time ranges in which samples are missing or unknown."),
+			gaps_ms: z.number().describe("Their total duration."),
+			max_step_ms: z.number().describe("The longest interval that is no gap."),
+		})
+		.nullable()
+		.optional()
+		.describe("On request. Null if samples have expired, or if they are more than 1 000 000."),
 	filter: appliedFilter,
 });
 
@@ -70,6 +80,8 @@ export const rangeSpectrumSchema = z.object({
 			step_hz: z.number(),
 			peak_hz: z.number().describe("The frequency above 0 Hz with the highest density."),
 			density: z.array(z.number()).describe("From 0 Hz, in the signal's unit squared per Hz."),
+			gaps: z.int().optional().describe("With `between_gaps`: the number of gaps."),
+			used: z.int().optional().describe("With `between_gaps`: the samples in runs of at least one segment."),
 		})
 		.nullable()
 		.describe("Equals `scipy.signal.welch(x, fs=rate_hz, nperseg=segment)`. Null if there is a problem."),
@@ -78,3 +90,31 @@ export const rangeSpectrumSchema = z.object({
 
 /** See {@link rangeSpectrumSchema}. */
 export type RangeSpectrum = z.infer<typeof rangeSpectrumSchema>;
+
+/** The spectra of a time range's half-overlapping segments, or the reason why it has none. */
+export const rangeSpectrogramSchema = z.object({
+	count: statisticsPeriodSchema.shape.count,
+	problem: rangeSpectrumSchema.shape.problem,
+	spectrogram: z
+		.object({
+			rate_hz: z.number(),
+			segment: z.int().describe("Samples per segment."),
+			step_hz: z.number(),
+			averaged: z.int().describe("Number of consecutive segments whose mean is one column."),
+			columns: z.array(
+				z.object({
+					from: z.number().describe("Start of the middle half of the first segment, in ms of device time."),
+					to: z.number().describe("End of the middle half of the last segment."),
+					density: z.array(z.number()).describe("From 0 Hz, in the signal's unit squared per Hz."),
+				}),
+			),
+		})
+		.nullable()
+		.describe(
+			'Between gaps, it equals `scipy.signal.spectrogram(x, rate_hz, "hann", segment, segment // 2)`. Null if there is a problem.',
+		),
+	filter: appliedFilter,
+});
+
+/** See {@link rangeSpectrogramSchema}. */
+export type RangeSpectrogram = z.infer<typeof rangeSpectrogramSchema>;
