@@ -23,6 +23,8 @@ export interface HistoryQuery {
 	readonly neighbours?: boolean;
 	/** Whether to list the times in which a change may have been missed. */
 	readonly outages?: boolean;
+	/** Whether only the samples at which the value changes are wanted. */
+	readonly changes?: boolean;
 	/** An expression in `x` that the server applies to each component. */
 	readonly filter?: string | null;
 	readonly signal?: AbortSignal;
@@ -38,7 +40,7 @@ export async function readHistory(query: HistoryQuery, client: RestClient = rest
 		to: instantText(Math.ceil(query.toMs)),
 		max_points: String(query.maxPoints),
 	});
-	for (const flag of ["extremes", "neighbours", "outages"] as const)
+	for (const flag of ["changes", "extremes", "neighbours", "outages"] as const)
 		if (query[flag]) search.set(flag, "true");
 	if (query.filter) search.set("filter", query.filter);
 	const sensor = encodeURIComponent(query.sensorId);

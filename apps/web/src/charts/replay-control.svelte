@@ -21,7 +21,8 @@ $effect(() => {
 // Switch to live mode when a replay that is faster than real time reaches the present.
 $effect(() => {
 	pulse.tick;
-	if (viewClock.replaySpeed > 1 && viewClock.behindMs() === 0) viewClock.goLive();
+	if (viewClock.replaySpeed > 1 && viewClock.recordedUntil === undefined && viewClock.behindMs() === 0)
+		viewClock.goLive();
 });
 
 function toggle(): void {

@@ -90,7 +90,7 @@ export class TrendAxis {
 
 	/** How far beyond the window samples should be prefetched, because the window advances during replay. */
 	get aheadMs(): number {
-		const toNow = Math.max(0, session.serverNow() - viewClock.end());
+		const toNow = Math.max(0, viewClock.latest() - viewClock.end());
 		return Math.min(toNow, viewClock.replaySpeed * REPLAY_PREFETCH_MS);
 	}
 

@@ -1,10 +1,11 @@
 import uPlot from "uplot";
+import { significantText } from "../../text/number-text.ts";
 import { word } from "../../text/word.ts";
 import type { ValueRange } from "./data/settled-range.ts";
 import type { TrendGap } from "./data/trend-segment.ts";
 import type { PanelData } from "./panel-data.ts";
 import { type Backdrop, drawBackdrop, type PlotCanvas, paint, VALUE_AXIS_PX } from "./plot-canvas.ts";
-import { axisTicks } from "./value-scale.ts";
+import { axisTicks, logTicks } from "./value-scale.ts";
 
 /** One line of a plot. */
 export interface TrendLine {
@@ -20,6 +21,8 @@ export interface TrendLine {
 interface ValueAxis {
 	readonly unit: string;
 	readonly range: ValueRange | undefined;
+	/** Whether the range and the values are decimal logarithms. */
+	readonly isLog: boolean;
 }
 
 /** The contents of a plot. */
@@ -28,6 +31,8 @@ interface TrendFrame {
 	readonly backdrop: Backdrop;
 	/** The left axis, and optionally a right one. */
 	readonly axes: readonly ValueAxis[];
+	/** In the unit of the left axis. */
+	readonly alarmLimits: readonly number[];
 }
 
 /** Minimum width of a gap that gets a label. */
@@ -120,24 +125,24 @@ function isolatedPoints(plot: uPlot, series: number, showsAll: boolean): number[
 	return own.filter((_, at) => isValue(at) && !isValue(at - 1) && !isValue(at + 1));
 }
 
-function placedTicks(height: number, range: ValueRange | undefined): { y: number; text: string }[] {
+function yOf(value: number, [low, high]: ValueRange, height: number): number {
+	return Math.round(PADDING_PX + ((high - value) / (high - low)) * (height - 2 * PADDING_PX));
+}
+
+function placedTicks(height: number, axis: ValueAxis | undefined): { y: number; text: string }[] {
+	const range = axis?.range;
 	if (range === undefined) return [];
-	const [low, high] = range;
-	const yOf = (value: number): number =>
-		PADDING_PX + ((high - value) / (high - low)) * (height - 2 * PADDING_PX);
-	return axisTicks(range, Math.sqrt(height / 10)).map(({ text, value }) => ({
-		text,
-		y: Math.round(yOf(value)),
-	}));
+	const ticks = (axis?.isLog ? logTicks : axisTicks)(range, Math.sqrt(height / 10));
+	return ticks.map(({ text, value }) => ({ text, y: yOf(value, range, height) }));
 }
 
 /** Returns the position of a label, so that it lies within the canvas. */
 const labelY = (y: number, height: number): number => Math.min(height - 6, Math.max(7, y));
 
-function drawBehind(canvas: PlotCanvas, { axes, backdrop, data }: TrendFrame): void {
+function drawBehind(canvas: PlotCanvas, { alarmLimits, axes, backdrop, data }: TrendFrame): void {
 	const { ctx, height, palette, width } = canvas;
 	drawBackdrop(canvas, backdrop);
-	const ticks = placedTicks(height, axes[0]?.range);
+	const ticks = placedTicks(height, axes[0]);
 	ctx.fillStyle = palette("--line");
 	ctx.globalAlpha = 0.4;
 	for (const { y } of ticks) ctx.fillRect(-3, y, width + 3, 1);
@@ -146,6 +151,7 @@ function drawBehind(canvas: PlotCanvas, { axes, backdrop, data }: TrendFrame): v
 	ctx.textAlign = "right";
 	for (const { text, y } of ticks) ctx.fillText(text, -5, labelY(y, height), VALUE_AXIS_PX - 5);
 	drawGaps(canvas, data.gaps);
+	if (axes[0]) drawAlarmLimits(canvas, axes[0], alarmLimits);
 }
 
 /** Draws the second axis inside the plot, so that the time axis is as long as in the other lanes. */
@@ -155,7 +161,7 @@ function drawRightAxis({ ctx, height, palette, width }: PlotCanvas, { axes }: Tr
 	ctx.lineWidth = 4;
 	ctx.strokeStyle = palette("--surface-0");
 	ctx.fillStyle = palette("--text-1");
-	for (const { text, y } of placedTicks(height, axes[1]?.range)) {
+	for (const { text, y } of placedTicks(height, axes[1])) {
 		const label = `${text} ${axes[1]?.unit}`;
 		ctx.strokeText(label, width - 3, labelY(y, height));
 		ctx.fillText(label, width - 3, labelY(y, height));
@@ -173,5 +179,24 @@ function drawGaps({ ctx, height, palette, xOf }: PlotCanvas, gaps: readonly Tren
 		if (width < GAP_TEXT_PX) continue;
 		ctx.globalAlpha = 1;
 		ctx.fillText(`gap: ${word(gap.reason ?? "no samples")}`, left + width / 2, height / 2, width);
+	}
+}
+
+/** Draws a dashed line at each limit within the axis. */
+function drawAlarmLimits(
+	{ ctx, height, palette, width }: PlotCanvas,
+	axis: ValueAxis,
+	limits: readonly number[],
+): void {
+	const { isLog, range } = axis;
+	ctx.globalAlpha = 1;
+	ctx.fillStyle = palette("--warn");
+	ctx.textAlign = "left";
+	for (const limit of limits) {
+		const value = isLog ? Math.log10(limit) : limit;
+		if (range === undefined || !(value >= range[0] && value <= range[1])) continue;
+		const y = yOf(value, range, height);
+		for (let x = 0; x < width; x += 10) ctx.fillRect(x, y, 6, 1);
+		ctx.fillText(`${word("Alarm")} ${significantText(limit, 5)}`, 4, y < 16 ? y + 9 : y - 7);
 	}
 }

@@ -1,3 +1,4 @@
+import type { ValueRange } from "./data/settled-range.ts";
 import type { PanelData } from "./panel-data.ts";
 
 /** The state of a drawn trend, exposed to tests. */
@@ -7,6 +8,9 @@ export interface TrendReading {
 	toMs: number;
 	/** The points drawn. */
 	data: PanelData;
+	/** The range of the left axis. */
+	range: ValueRange | undefined;
+	alarmLimits: readonly number[];
 }
 
 declare global {

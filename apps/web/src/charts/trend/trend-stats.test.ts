@@ -23,7 +23,7 @@ describe("trendStats", () => {
 
 	it("counts only finite values inside the range, including both ends", () => {
 		const stats = trendStats([segment([0, 1, 2, 3], [100, 1, Number.NaN, 3])], 0, 1, 3);
-		expect(stats).toEqual({ change: 2, min: 1, mean: 2, max: 3, n: 2, approximate: false });
+		expect(stats).toEqual({ change: 2, min: 1, mean: 2, max: 3, n: 2, approximate: false, hasUnknown: true });
 	});
 
 	it("returns no mean and an estimated count if the range includes decimated history", () => {

@@ -10,6 +10,8 @@ export interface TrendStats {
 	readonly max: number | undefined;
 	/** Number of samples in the range. An estimate if `approximate`. */
 	readonly n: number;
+	/** Whether a sample in the range has no value. */
+	readonly hasUnknown?: true;
 	/** Whether the range includes decimated history, whose buckets can reach beyond the range. */
 	readonly approximate: boolean;
 }
@@ -29,6 +31,7 @@ export function trendStats(
 	let first: number | undefined;
 	let last = Number.NaN;
 	let approximate = false;
+	let hasUnknown = false;
 	for (const segment of segments) {
 		if (component >= segment.stride || segment.length === 0) continue;
 		const each = segment.decimated ? segment.samples / segment.length : 1;
@@ -39,6 +42,7 @@ export function trendStats(
 			const value = segment.value(index, component);
 			first ??= value;
 			last = value;
+			hasUnknown ||= Number.isNaN(value);
 			if (!Number.isFinite(value)) continue;
 			samples += each;
 			numbers += 1;
@@ -56,6 +60,7 @@ export function trendStats(
 		max: known ? max : undefined,
 		n: Math.round(samples),
 		approximate,
+		...(hasUnknown && { hasUnknown }),
 	};
 }
 

@@ -90,6 +90,42 @@ export function readingText(value: number, decimals: number): string {
 	return `${numberText(value / 10 ** exponent, digits)}e${exponent}`;
 }
 
+/** Returns a range of a given span around the mean of some rows. It stays while the mean is in its middle third. */
+export function centredRange(
+	previous: ValueRange | undefined,
+	rows: readonly Row[],
+	span: number,
+): ValueRange {
+	const values = rows.flatMap((row) => row.filter((value) => typeof value === "number"));
+	const mean = values.reduce((sum, value) => sum + value, 0) / values.length;
+	const before = previous && (previous[0] + previous[1]) / 2;
+	const middle = before !== undefined && Math.abs(mean - before) < span / 6 ? before : mean;
+	return [middle - span / 2, middle + span / 2];
+}
+
+/** Returns the decimal logarithms of a row. A value that has none breaks the line. */
+export function logarithmsOf(row: Row): (number | null | undefined)[] {
+	return row.map((value) => {
+		if (typeof value !== "number") return value;
+		return value > 0 ? Math.log10(value) : null;
+	});
+}
+
+/** Returns the ticks of a range of logarithms: powers of ten if it has two, and otherwise round values. */
+export function logTicks([low, high]: ValueRange, count: number): { value: number; text: string }[] {
+	const first = Math.ceil(low);
+	const decades = Math.floor(high) - first;
+	if (decades < 1) {
+		const ticks = axisTicks([10 ** low, 10 ** high], count);
+		return ticks.map(({ text, value }) => ({ text, value: Math.log10(value) }));
+	}
+	const step = Math.ceil(decades / Math.max(1, count));
+	return Array.from({ length: Math.floor(decades / step) + 1 }, (_, index) => {
+		const value = first + index * step;
+		return { value, text: Math.abs(value) > 4 ? `1e${value}` : numberText(10 ** value, Math.max(0, -value)) };
+	});
+}
+
 /** Returns at least two round values of a range with their labels, and at most about `count`. */
 export function axisTicks([low, high]: ValueRange, count: number): { value: number; text: string }[] {
 	const countAt = (step: number): number => Math.floor(high / step) - Math.ceil(low / step) + 1;

@@ -160,7 +160,12 @@ function choose(key: string | undefined): void {
 					{#if measured.filter !== null}
 						<p>This alarm checks the raw signal. For an alarm on the filtered one, keep it as a formula.</p>
 					{/if}
-					<AlarmDialog {sensorId} attribute={measured.attribute} {close} />
+					<AlarmDialog
+						{sensorId}
+						attribute={measured.attribute}
+						{close}
+						onclosed={viewer.thresholds.reload}
+					/>
 				{/snippet}
 			</DialogButton>
 		{/if}

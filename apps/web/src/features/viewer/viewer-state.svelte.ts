@@ -5,14 +5,20 @@ import type { Backdrop, Palette } from "../../charts/trend/plot-canvas.ts";
 import { type TimeTick, timeTicks } from "../../charts/trend/time-ticks.ts";
 import { TrendAxis } from "../../charts/trend/trend-axis.svelte.ts";
 import { defaultWindow } from "../../charts/trend/trend-window.ts";
+import { person } from "../../stores/account/me.svelte.ts";
 import { color, theme } from "../../stores/account/theme.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
-import { onAxis, sparseMarks } from "./events/event-search.ts";
+import { ThresholdList } from "../alerts/thresholds/threshold-list.svelte.ts";
+import { matching, onAxis, sparseMarks } from "./events/event-search.ts";
+import { LaneScales } from "./lanes/lane-scales.ts";
 import type { SignalReader } from "./lanes/signal-reader.svelte.ts";
 import { SensorNotes } from "./notes/sensor-notes.svelte.ts";
 import { Timeline } from "./time/timeline.svelte.ts";
 import { ShownView } from "./view/shown-view.svelte.ts";
 import type { ViewerSignal } from "./view/viewer-signals.ts";
+
+/** Interval at which the limits of alarms are read again, in ms. Another tab may change them. */
+const THRESHOLDS_MS = 60_000;
 
 /** The state that the parts of the viewer share. Must be created during component initialisation. */
 export class ViewerState {
@@ -20,11 +26,15 @@ export class ViewerState {
 	readonly timeline: Timeline;
 	readonly axis: TrendAxis;
 	readonly notes: SensorNotes;
+	readonly scales: LaneScales;
+	readonly thresholds: ThresholdList;
 
 	/** The readers of the signals that are loaded, by key. */
 	readonly readers = new SvelteMap<string, SignalReader>();
 	/** The decimals that each plotted group of components is read with; see `groupKey`. */
 	readonly decimals = new SvelteMap<string, number>();
+	/** The text that listed and drawn events must contain. */
+	eventFilter = $state("");
 	/** The signal that the user has touched last. */
 	touchedKey = $state<string>();
 	/** Whether lanes outside the screen are drawn too, for a picture. */
@@ -82,7 +92,7 @@ export class ViewerState {
 	/** The events of each lane that has some. */
 	readonly eventLists: readonly (readonly SignalEvent[])[] = $derived.by(() => {
 		const readers = [...this.readers.values()].filter(({ labels }) => labels?.kind === "events");
-		return [this.noteEvents, ...readers.map(({ events }) => events)];
+		return [this.noteEvents, ...readers.map(({ events }) => events)].map((events) => this.matching(events));
 	});
 
 	readonly backdrop: Backdrop = $derived.by(() => {
@@ -98,6 +108,14 @@ export class ViewerState {
 		this.axis = new TrendAxis(() => (this.timeline.isRecorded ? this.timeline.whole : undefined));
 		const foundIds = $derived(JSON.stringify(this.view.sensors.map(({ sensor_id }) => sensor_id)));
 		this.notes = new SensorNotes(() => JSON.parse(foundIds));
+		this.scales = new LaneScales(this.view);
+		const hasAccount = $derived(person.me?.is_guest === false && person.me.role !== "token");
+		this.thresholds = new ThresholdList(() => hasAccount, THRESHOLDS_MS);
+	}
+
+	/** Returns the events that pass the filter of the list. */
+	matching<Event extends SignalEvent>(events: readonly Event[]): readonly Event[] {
+		return matching(events, this.eventFilter);
 	}
 
 	/** Returns the available signals among some keys. */

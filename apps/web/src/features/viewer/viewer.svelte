@@ -38,6 +38,12 @@ const KEPT_LANES = 4;
 const { axis, timeline, view } = untrack(() => viewer);
 
 const bounds = $derived(timeline.isRecorded ? timeline.whole : undefined);
+$effect.pre(() => {
+	viewClock.recordedUntil = bounds?.toMs;
+	return () => {
+		viewClock.recordedUntil = undefined;
+	};
+});
 syncClockWithUrl({
 	isWindow: isTrendWindow,
 	ownMs: () => (bounds ? bounds.toMs - bounds.fromMs : viewer.suitedMs),
@@ -72,7 +78,7 @@ $effect(() => {
 
 const lanes = $derived(view.lanes.map((lane) => ({ lane, signals: viewer.signalsOf(lane.signals) })));
 const labelled = $derived(lanes.filter(({ signals }) => signals[0]?.groups.length === 0));
-const notes = $derived(viewer.noteEvents.toSorted((a, b) => a.atMs - b.atMs));
+const notes = $derived(viewer.matching(viewer.noteEvents).toSorted((a, b) => a.atMs - b.atMs));
 
 /** One or two waveforms among slow values get more height, because their shape matters. */
 const hasFewWaves = $derived(viewer.plotted.filter(({ type }) => type.waveform).length <= 2);
@@ -89,10 +95,12 @@ const height = $derived.by(() => {
 	const isPhone = (innerWidth.current ?? 0) <= 760;
 	const controlsPx = isPhone ? 250 : 200;
 	const otherPx =
-		(viewer.isWall ? 100 : controlsPx) + 40 * (labelled.length + Math.sign(notes.length)) + 200 * maps;
+		(viewer.isWall ? 100 : controlsPx) +
+		40 * (labelled.length + Math.sign(viewer.noteEvents.length)) +
+		200 * maps;
 	const share = ((innerHeight.current ?? 0) - otherPx) / Math.max(1, plots) - (isPhone ? 26 : 1);
 	return Math.floor(
-		Math.max(isPhone || viewer.isWall ? 54 : 64, viewer.isWall ? share : Math.min(340, share)),
+		Math.max(isPhone || viewer.isWall ? 54 : 64, isPhone && !viewer.isWall ? Math.min(340, share) : share),
 	);
 });
 
@@ -146,7 +154,7 @@ const error = $derived(
 		{#if isNarrow && !viewer.isWall}
 			<EventList {viewer} isFolded />
 		{/if}
-		{#if notes.length > 0}
+		{#if viewer.noteEvents.length > 0}
 			<div class="border-b border-line" data-testid="notes-lane">
 				<EventRow {viewer} name="Notes" token="--accent" events={notes} />
 			</div>

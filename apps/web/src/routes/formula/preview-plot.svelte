@@ -44,7 +44,8 @@ $effect(() => {
 	plot.show({
 		data,
 		backdrop: { window: range, ticks, marks: [], palette: color },
-		axes: [{ unit: "", range: extent && settledRange(undefined, ...extent, minSpan) }],
+		axes: [{ unit: "", range: extent && settledRange(undefined, ...extent, minSpan), isLog: false }],
+		alarmLimits: [],
 	});
 	return () => plot.destroy();
 });

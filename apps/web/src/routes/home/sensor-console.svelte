@@ -1,4 +1,5 @@
 <script lang="ts">
+import { isRecording } from "../../charts/trend/data/is-recording.ts";
 import ShareCard from "../../features/share/share-card.svelte";
 import { entriesByLens } from "../../lenses/lens-entries.ts";
 import { shareWearerColors } from "../../lenses/people/share-wearer-colors.svelte.ts";
@@ -18,8 +19,9 @@ import UnusualList from "./unusual-list.svelte";
 shareWearerColors();
 const sensors = $derived(directory.sensors);
 $effect(() => void favorites.load());
+const devices = $derived(sensors.filter((sensor) => !isRecording(sensor)));
 const entries = $derived(
-	previewEntries(sensors, entriesByLens(sensors, []).get("") ?? [], (id) => favorites.has(id)),
+	previewEntries(devices, entriesByLens(devices, []).get("") ?? [], (id) => favorites.has(id)),
 );
 </script>
 
@@ -49,6 +51,12 @@ const entries = $derived(
 						<SignalTile sensorId={entry.sensorId} attributeId={entry.attributeId} />
 					{/each}
 				</div>
+				{#if devices.length === 0}
+					<p class="text-soft">
+						No device is connected. Your imported files are under
+						<a class="text-link underline" href="/sensors">Sensors</a>.
+					</p>
+				{/if}
 			</section>
 			<AtAGlance {sensors} />
 		</div>

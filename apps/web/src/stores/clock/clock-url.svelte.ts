@@ -1,6 +1,5 @@
 import { onDestroy, untrack } from "svelte";
 import { router } from "../navigation/router.svelte.ts";
-import { session } from "../session.svelte.ts";
 import { carriesInstant, readClockQuery, writeClockQuery } from "./clock-query.ts";
 import { viewClock } from "./view-clock.svelte.ts";
 
@@ -38,7 +37,7 @@ export function syncClockWithUrl({ isWindow, ownMs }: ClockUrlOptions): void {
 		router.arrivals;
 		untrack(() => {
 			if (!isHere()) return;
-			const fromUrl = readClockQuery(router.query, isWindow, session.serverNow());
+			const fromUrl = readClockQuery(router.query, isWindow, viewClock.latest());
 			const windowMs = fromUrl.windowMs ?? suitedMs;
 			if (windowMs !== undefined) viewClock.showWindow(windowMs);
 			if (fromUrl.heldAt === undefined) return;

@@ -27,6 +27,8 @@ class ViewClock {
 	#frozenAt = $state.raw(0);
 	/** Replay speed and start time (server time, ms); undefined while not replaying. */
 	#replay = $state.raw<{ readonly speed: number; readonly since: number }>();
+	/** The end of the recording that is shown, as server time in epoch ms. A wrong clock can put it after the present. */
+	recordedUntil: number | undefined;
 	readonly #keep = preferences.register("window_ms", (ms) => {
 		if (typeof ms === "number" && WINDOWS.includes(ms)) this.#setDefault(ms);
 	});
@@ -51,7 +53,12 @@ class ViewClock {
 		const now = session.serverNow();
 		if (this.#mode === "live") return now;
 		if (this.#replay === undefined) return this.#frozenAt;
-		return Math.min(now, this.#frozenAt + (now - this.#replay.since) * this.#replay.speed);
+		return Math.min(this.latest(), this.#frozenAt + (now - this.#replay.since) * this.#replay.speed);
+	}
+
+	/** Returns the latest time that can be shown: the present, or the end of a later recording. */
+	latest(): number {
+		return Math.max(session.serverNow(), this.recordedUntil ?? 0);
 	}
 
 	/** Replay speed as a multiple of real time; 0 while not replaying. */

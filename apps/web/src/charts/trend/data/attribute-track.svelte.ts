@@ -1,6 +1,7 @@
 import type { AttributeSummary, AttributeType, SensorSummary } from "@sensocto/protocol";
 import type { ApiError } from "../../../api/api-error.ts";
 import { type HistoryResponse, readHistory } from "../../../api/history-api.ts";
+import { readSummary } from "../../../api/measure-api.ts";
 import { HistoryLoader, RETRY_MS } from "../../../stores/past/history-loader.ts";
 import { pulse } from "../../../stores/pulse.svelte.ts";
 import { session } from "../../../stores/session.svelte.ts";
@@ -27,7 +28,7 @@ import {
 import { gapSegment, silentTail } from "./silent-tail.ts";
 import { TrackSource } from "./track-source.ts";
 import { mergeGaps } from "./trend-data.ts";
-import { historySegment, type TrendGap, type TrendSegment } from "./trend-segment.ts";
+import { GAP_INTERVALS, historySegment, type TrendGap, type TrendSegment } from "./trend-segment.ts";
 import { type HistoryPiece, WindowHistory } from "./window-history.ts";
 
 /** Maximum backlog requested from the server's memory. Older samples are read from history. */
@@ -39,6 +40,9 @@ const MIN_FILTERED_SEED_MS = 40_000;
 
 /** The sampling pattern is inferred from this many intervals before the last sample, whatever the window. */
 const PATTERN_INTERVALS = 5_000;
+
+/** A shorter gap of a fast signal may be jitter, which is then measured over at most this many intervals. */
+const JITTER = { maxMs: 2_000, intervals: 100_000, margin: 1.25 } as const;
 
 /**
  * The samples of one numeric attribute in a window: stored history joined with the live stream.
@@ -58,6 +62,7 @@ export class AttributeTrack {
 	/** Number of samples from which the pattern was inferred. */
 	#patternSamples = 0;
 	#needsPattern: boolean;
+	#isJitterMeasured = false;
 	/** The last result of `missingInputsAt`, which stays while the next one loads. */
 	#missingInputs: string[] = [];
 	/** The responses that are drawn, the preferred one first. */
@@ -128,6 +133,11 @@ export class AttributeTrack {
 	/** Whether each value holds until the next sample. */
 	get isStepped(): boolean {
 		return this.#pattern?.isStepped === true;
+	}
+
+	/** The longest silence that is not drawn as a gap, in ms. */
+	get breakMs(): number {
+		return Math.max(GAP_INTERVALS * this.#intervalMs, this.#pattern?.breakMs ?? 0);
 	}
 
 	/** Whether the window is drawn from extremes instead of all samples. */
@@ -263,6 +273,26 @@ export class AttributeTrack {
 		this.#changes += 1;
 		if (newest?.response && !this.isFiltered)
 			this.#inferPattern(historySegment(newest.response, this.#intervalMs));
+		if (newest?.response) this.#measureJitter(newest.response);
+	}
+
+	/** The history reports each late packet as a gap. The server can tell whether the following samples made up for it. */
+	#measureJitter({ attribute_id, gaps, sensor_id }: HistoryResponse): void {
+		if (this.#isJitterMeasured || this.#infersPattern || this.#pattern !== undefined) return;
+		const short = gaps.find(({ from, reason, to }) => reason === undefined && to - from < JITTER.maxMs);
+		if (short === undefined) return;
+		this.#isJitterMeasured = true;
+		const reachMs = (JITTER.intervals / 2) * this.#intervalMs;
+		const range = { fromMs: Math.max(0, short.from - reachMs), toMs: short.from + reachMs };
+		readSummary({ ...range, sensorId: sensor_id, attributeId: attribute_id }, this.breakMs).then(
+			({ details }) => {
+				if (!details || details.max_step_ms <= this.breakMs) return;
+				this.#pattern = { isStepped: false, breakMs: JITTER.margin * details.max_step_ms };
+				this.#changes += 1;
+			},
+			// The gaps stay as the history has reported them.
+			() => {},
+		);
 	}
 
 	/** Filters the live samples with the sampling of the latest response, so that the two parts agree. */

@@ -1,5 +1,6 @@
 import type { AttributeSummary, AttributeType, SensorSummary } from "@sensocto/protocol";
 import { ApiError } from "../../../api/api-error.ts";
+import { rest } from "../../../api/rest-client.ts";
 import { RETRY_MS } from "../../../stores/past/history-loader.ts";
 import { session } from "../../../stores/session.svelte.ts";
 import type { StreamBuffer } from "../../../stores/streams/stream-buffer.ts";
@@ -8,6 +9,7 @@ import { heldUntil } from "./held-value.ts";
 import { MAX_HISTORY_POINTS } from "./history-plan.ts";
 import { isRecording } from "./is-recording.ts";
 import { NearbySamples } from "./nearby-samples.svelte.ts";
+import { type NumberLabels, numbersAsLabels } from "./numbers-as-labels.ts";
 import { MAX_EVENTS, readValues, type StoredValues, valuesOf } from "./read-values.ts";
 import {
 	isRepeated,
@@ -37,12 +39,14 @@ type Loaded = StoredValues & TimeRange;
 /**
  * The states, events or structured values of one attribute: stored history joined with the live stream.
  *
- * 1. The whole signal is loaded if it has at most MAX_EVENTS values, and otherwise the range around the window.
+ * 1. The whole signal is loaded if it has at most MAX_EVENTS values, or if the changes of its state fit into one response.
+ *    Otherwise, the range around the window is loaded.
  * 2. The live stream may skip values, so the stored ones replace it shortly afterwards.
  */
 export class EventTrack {
 	readonly #source: TrackSource;
 	readonly #nearby: NearbySamples;
+	readonly #numbersAs: NumberLabels | undefined;
 	#loaded = $state.raw<Loaded | undefined>(undefined);
 	#kind = $state<LabelKind>("events");
 	#events = $state.raw<readonly SignalEvent[]>([]);
@@ -59,10 +63,12 @@ export class EventTrack {
 	#changedAtMs = 0;
 	#pausedUntilMs = 0;
 
-	constructor(sensor: SensorSummary, attribute: AttributeSummary) {
+	/** @param numbersAs how to show a signal of single numbers */
+	constructor(sensor: SensorSummary, attribute: AttributeSummary, numbersAs?: NumberLabels) {
+		this.#numbersAs = numbersAs;
 		this.#source = new TrackSource(sensor, attribute, 10_000);
 		this.#nearby = new NearbySamples(this.#source, { followsMotion: true });
-		this.#kind = labelKind(attribute, []);
+		this.#kind = numbersAs ?? labelKind(attribute, []);
 	}
 
 	/** The live values, in device time. */
@@ -188,6 +194,7 @@ export class EventTrack {
 				outages: mergeGaps([...loaded.outages, ...stored.outages]),
 				silences: mergeGaps([...loaded.silences, ...stored.silences]),
 				isThinned: loaded.isThinned || stored.isThinned,
+				omitsRepeats: loaded.omitsRepeats,
 			};
 		});
 	}
@@ -201,7 +208,10 @@ export class EventTrack {
 		const toMs = Number.isFinite(range.toMs) ? range.toMs : Math.max(range.fromMs, nowMs);
 		const query = this.#source.query({ fromMs: range.fromMs, toMs, maxPoints: MAX_HISTORY_POINTS });
 		try {
-			const stored = await readValues({ ...query, outages: true, signal }, this.#source.sensor);
+			const { attribute, sensor } = this.#source;
+			const changes = this.#numbersAs !== undefined;
+			const areStates = (values: readonly TimedValue[]): boolean => labelKind(attribute, values) === "states";
+			const stored = await readValues({ ...query, changes, outages: true, signal }, sensor, rest, areStates);
 			if (signal.aborted) return;
 			this.#loaded = toLoaded(stored);
 			this.#readAtMs = nowMs;
@@ -230,19 +240,27 @@ export class EventTrack {
 	}
 
 	#compute(endMs: number): void {
-		const { outages = [], silences = [], toMs, values: stored = [] } = this.#loaded ?? {};
-		const values = Number.isFinite(toMs)
-			? stored
-			: stored.concat(after(liveValues(this.buffer), stored.at(-1)));
+		const { omitsRepeats, outages = [], silences = [], toMs, values: stored = [] } = this.#loaded ?? {};
+		const { attribute, sensor } = this.#source;
+		const all = Number.isFinite(toMs) ? stored : stored.concat(after(liveValues(this.buffer), stored.at(-1)));
 		const { offsetMs } = this.buffer;
-		this.#kind = labelKind(this.#source.attribute, values);
-		if (this.#kind === "events") this.#events = toEvents(this.type, values, offsetMs);
+		this.#kind = this.#numbersAs ?? (omitsRepeats ? "states" : labelKind(attribute, all));
+		const { type, values } = this.#labels(all);
+		if (this.#kind === "events") this.#events = toEvents(type, values, offsetMs);
 		else if (this.#kind === "states") {
 			// A live device may repeat its state at any time, for example with each of its other values.
-			const isPeriodic = isRecording(this.#source.sensor) && isRepeated(values);
+			const isPeriodic = isRecording(sensor) && (omitsRepeats || isRepeated(all));
 			const unknown = mergeGaps(isPeriodic ? [...outages, ...silences] : outages);
-			this.#events = toPeriods(this.type, values, { endMs, offsetMs, outages: unknown });
+			this.#events = toPeriods(type, values, { endMs, offsetMs, outages: unknown });
 		} else if (this.#events.length > 0) this.#events = [];
+	}
+
+	#labels(values: readonly TimedValue[]): { type: AttributeType; values: readonly TimedValue[] } {
+		if (this.#numbersAs === undefined) return { type: this.type, values };
+		// The extremes of a decimated response are not the times of changes.
+		const numbers = this.isPartial ? [] : values;
+		const labels = numbersAsLabels(this.#numbersAs, this.#source.attribute, numbers);
+		return { type: { ...this.type, shape: "structured" }, values: labels };
 	}
 }
 
@@ -256,8 +274,16 @@ function after(values: readonly TimedValue[], last: TimedValue | undefined): rea
 
 function liveValues({ ring, structured, type }: StreamBuffer): readonly TimedValue[] {
 	if (type.shape === "structured") return structured;
-	return Array.from({ length: ring.length }, (_, index) => ({
-		t: ring.time(index),
-		value: type.fields.map((_field, field) => ring.value(index, field)),
-	}));
+	const values: TimedValue[] = [];
+	for (let index = 0; index < ring.length; index++) {
+		// A trigger channel repeats its number hundreds of times per second.
+		const repeats =
+			type.fields.length === 1 && index > 0 && ring.value(index, 0) === ring.value(index - 1, 0);
+		if (!repeats)
+			values.push({
+				t: ring.time(index),
+				value: type.fields.map((_field, field) => ring.value(index, field)),
+			});
+	}
+	return values;
 }

@@ -22,6 +22,8 @@ export interface StoredValues {
 	readonly silences: readonly TrendGap[];
 	/** Whether the range has too many values, so that these are a selection. */
 	readonly isThinned: boolean;
+	/** Whether most of the stored values repeat their predecessor, and were omitted. */
+	readonly omitsRepeats: boolean;
 }
 
 /** Returns the samples of a response, in device time. */
@@ -32,13 +34,18 @@ export function valuesOf({ dt, fields: { length }, t0, v }: HistoryResponse): Ti
 	}));
 }
 
-/** Reads all values of a range, if there are at most MAX_EVENTS. */
+/**
+ * Reads all values of a range, if there are at most MAX_EVENTS. Of more values, it reads the changes.
+ *
+ * @param areStates decides from a selection of the values whether their repeats can be omitted
+ */
 export async function readValues(
 	query: HistoryQuery,
 	sensor: SensorSummary,
 	client: RestClient = rest,
+	areStates = (_values: readonly TimedValue[]): boolean => false,
 ): Promise<StoredValues> {
-	const pieces = await readPieces(query, client).catch((error: unknown) => {
+	const pieces = await readPieces(query, client, areStates).catch((error: unknown) => {
 		// A new signal may not have reached the database yet.
 		if (ApiError.from(error).status === 404) return [];
 		throw error;
@@ -52,12 +59,21 @@ export async function readValues(
 		outages: pieces.flatMap((piece) => outagesOf(piece, sensor)),
 		silences: pieces.flatMap(({ gaps }) => gaps),
 		isThinned: pieces.some(({ decimated }) => decimated),
+		omitsRepeats: pieces.some(({ changes, dt, samples }) => changes && samples > 5 * dt.length),
 	};
 }
 
-async function readPieces(query: HistoryQuery, client: RestClient): Promise<HistoryResponse[]> {
+async function readPieces(
+	query: HistoryQuery,
+	client: RestClient,
+	areStates: (values: readonly TimedValue[]) => boolean,
+): Promise<HistoryResponse[]> {
 	const overview = await readHistory(query, client);
-	if (!overview.decimated || overview.partial || overview.samples > MAX_EVENTS) return [overview];
+	if (!overview.decimated || overview.partial || query.changes) return [overview];
+	if (overview.samples > MAX_EVENTS)
+		return [
+			areStates(valuesOf(overview)) ? await readHistory({ ...query, changes: true }, client) : overview,
+		];
 	// The overview shows where the values are. The spare capacity of each part allows for an uneven density.
 	const count = Math.ceil((1.3 * overview.samples) / query.maxPoints);
 	const { dt, t0 } = overview;

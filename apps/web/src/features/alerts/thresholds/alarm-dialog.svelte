@@ -1,5 +1,6 @@
 <script lang="ts">
 import type { AttributeSummary } from "@sensocto/protocol";
+import { onDestroy } from "svelte";
 import type { Threshold } from "../../../api/threshold-api.ts";
 import { directory } from "../../../stores/directory.svelte.ts";
 import Problem from "../../../ui/problem.svelte";
@@ -12,7 +13,15 @@ const {
 	sensorId,
 	attribute,
 	close,
-}: { sensorId: string; attribute: AttributeSummary | undefined; close: () => void } = $props();
+	onclosed,
+}: {
+	sensorId: string;
+	attribute: AttributeSummary | undefined;
+	close: () => void;
+	onclosed?: () => unknown;
+} = $props();
+
+onDestroy(() => void onclosed?.());
 
 const list = new ThresholdList();
 const existing = $derived(

@@ -12,8 +12,8 @@ export class ThresholdList {
 	problem = $state("");
 
 	/** @param isWanted false while the user has no account, and thus no thresholds */
-	constructor(isWanted = (): boolean => true) {
-		$effect(() => (isWanted() ? poll(this.reload, POLL_MS) : undefined));
+	constructor(isWanted = (): boolean => true, everyMs = POLL_MS) {
+		$effect(() => (isWanted() ? poll(this.reload, everyMs) : undefined));
 	}
 
 	readonly reload = async (): Promise<void> => {

@@ -7,7 +7,6 @@ import DeleteNoteDialog from "../notes/delete-note-dialog.svelte";
 import NoteDialog from "../notes/note-dialog.svelte";
 import type { ViewerNote } from "../notes/sensor-notes.svelte.ts";
 import type { ViewerState } from "../viewer-state.svelte.ts";
-import { matching } from "./event-search.ts";
 
 /** With `isFolded`, the list takes one row until the user opens it. */
 const { viewer, isFolded = false }: { viewer: ViewerState; isFolded?: boolean } = $props();
@@ -19,7 +18,6 @@ type Entry = SignalEvent & { readonly key?: string; readonly note?: ViewerNote |
 const PAGE_ROWS = 50;
 
 let isOpen = $derived(!isFolded);
-let filter = $state("");
 let chosen = $state.raw<Entry>();
 let list = $state<HTMLElement>();
 
@@ -31,12 +29,15 @@ const keys = $derived(
 const sources = $derived(keys.split(","));
 const all = $derived.by((): Entry[] => {
 	const notes = viewer.noteEvents.map((event, index) => ({ ...event, note: viewer.notes.all[index] }));
-	const events = sources.flatMap(
-		(key) => viewer.readers.get(key)?.events.map((event) => ({ ...event, key })) ?? [],
-	);
+	const events = sources.flatMap((key) => {
+		const reader = viewer.readers.get(key);
+		// A selection of a state's values would list changes at times at which there were none.
+		const isDoubtful = reader?.labels?.kind === "states" && reader.labels.isPartial;
+		return reader === undefined || isDoubtful ? [] : reader.events.map((event) => ({ ...event, key }));
+	});
 	return [...notes, ...events].sort((a, b) => a.atMs - b.atMs);
 });
-const found = $derived(matching(all, filter));
+const found = $derived(viewer.matching(all));
 const isComplete = $derived(sources.every((key) => viewer.readers.get(key)?.labels?.isComplete !== false));
 
 /** The index of the event that the user has gone to, or -1. */
@@ -85,7 +86,7 @@ function goTo(entry: Entry | undefined): void {
 }
 </script>
 
-{#if all.length > 0}
+{#if all.length > 0 || viewer.eventFilter !== ""}
 	<section class="vstack gap-1.5" data-testid="event-list">
 		<div class="hstack">
 			<h2 class="flex-1">
@@ -124,7 +125,7 @@ function goTo(entry: Entry | undefined): void {
 				type="search"
 				aria-label="Filter the events"
 				placeholder="Filter"
-				bind:value={filter}
+				bind:value={viewer.eventFilter}
 			>
 			<ol class="relative max-h-52 divide-y divide-line overflow-y-auto" bind:this={list}>
 				{#each rows as entry, row (entry.note ? `note:${entry.note.id}` : row)}

@@ -81,6 +81,7 @@ const structureHeight = $derived((isFigure ? 260 : 130) * (lane.isTall ? 2 : 1))
 
 const latest = $derived.by(() => {
 	if (!reader?.labels) return undefined;
+	if (first.kind !== null && reader.labels.isPartial) return "Too many changes. Zoom in.";
 	if (viewer.axis.live) return reader.events.at(-1)?.text ?? reader.facts?.value.text;
 	return eventAt(reader.events, reader.timeMs - reader.shiftMs, 0)?.text;
 });
@@ -110,7 +111,7 @@ function reveal(element: HTMLElement): void {
 </script>
 
 {#if isLoaded}
-	{#each signals as signal (`${signal.key}/${signal.type.type}/${signal.filter}`)}
+	{#each signals as signal (`${signal.key}/${signal.type.type}/${signal.filter}/${signal.kind}`)}
 		<LoadedSignal {viewer} {signal} {isVisible} />
 	{/each}
 {/if}
@@ -176,7 +177,7 @@ function reveal(element: HTMLElement): void {
 			{viewer}
 			name={first.name}
 			token={first.token}
-			events={reader?.events ?? []}
+			events={kind === "events" ? viewer.matching(reader?.events ?? []) : (reader?.events ?? [])}
 			{latest}
 			isTall={lane.isTall}
 		>

@@ -6,7 +6,13 @@ import { type PanelData, panelData } from "../../../charts/trend/panel-data.ts";
 import { VALUE_AXIS_PX } from "../../../charts/trend/plot-canvas.ts";
 import { type TrendLine, TrendPlot } from "../../../charts/trend/trend-plot.ts";
 import { trendProbe } from "../../../charts/trend/trend-probe.ts";
-import { decimalsInView, extentInView } from "../../../charts/trend/value-scale.ts";
+import {
+	centredRange,
+	decimalsInView,
+	extentInView,
+	logarithmsOf,
+} from "../../../charts/trend/value-scale.ts";
+import type { Lane } from "../view/view.ts";
 import type { ViewerState } from "../viewer-state.svelte.ts";
 import { groupKey, type LaneLine, type LanePlot, readingDecimals, usualDecimals } from "./lane-plots.ts";
 
@@ -17,11 +23,20 @@ interface Props {
 	/** Fixed limits of the left axis, in its unit. A null limit follows the data. */
 	low: number | null;
 	high: number | null;
+	/** The lane, if its scale applies to this plot. */
+	lane: Lane | undefined;
+	/** The factor by which an unfinished gesture has changed the span. */
+	gripFactor: number;
+	/** In the unit of the left axis. */
+	alarmLimits: readonly number[];
 }
 
-const { viewer, plot, label, low, high }: Props = $props();
+const { viewer, plot, label, low, high, lane, gripFactor, alarmLimits }: Props = $props();
 
 const NO_SAMPLES = { segments: () => [] };
+
+/** Minimum height of a logarithmic axis. */
+const MIN_DECADES = 0.01;
 
 let host: HTMLElement;
 let width = $state(0);
@@ -29,6 +44,7 @@ let height = $state(0);
 let canvas = $state.raw<TrendPlot>();
 let isEmpty = $state(false);
 const ranges: (ValueRange | undefined)[] = [];
+let logRange: ValueRange | undefined;
 
 const readers = $derived(plot.lines.map(({ signal }) => viewer.readers.get(signal.key)));
 const isBusy = $derived(readers.some((reader) => reader?.isBusy !== false));
@@ -51,6 +67,7 @@ const contents = $derived(
 		plot.lines.map(({ signal }) => signal.filter),
 		low,
 		high,
+		[lane?.span, lane?.isLog, gripFactor, alarmLimits],
 		readers.map((reader) => [reader?.version, reader?.shiftMs]),
 	]),
 );
@@ -77,6 +94,8 @@ function scale(data: PanelData, axis: number): ValueRange | undefined {
 	const rows = data.ys.filter((_, index) => plot.lines[index]?.axis === axis);
 	const extent = extentInView(data.x, rows, viewer.axis.window);
 	if (extent === undefined) return undefined;
+	const { scale: shownPerStored } = plot.lines[0]!.group.shown;
+	const span = axis === 0 && lane?.span ? lane.span * shownPerStored : undefined;
 	const limited = (range: ValueRange): ValueRange => (axis === 0 ? withLimits(range, low, high) : range);
 	const [min, max] = extent;
 	const [from, to] = limited(extent);
@@ -86,9 +105,26 @@ function scale(data: PanelData, axis: number): ValueRange | undefined {
 	const finest = Math.max(...lines.map((line) => usualDecimals(line) ?? decimals));
 	const minSpan = Math.max(4 * 10 ** -finest, Math.abs(max) * 1e-12);
 	// A still view must look the same to everyone who opens its URL.
-	const range = settledRange(viewer.axis.isMoving ? ranges[axis] : undefined, min, max, minSpan);
+	const previous = viewer.axis.isMoving ? ranges[axis] : undefined;
+	const range =
+		span === undefined ? settledRange(previous, min, max, minSpan) : centredRange(previous, rows, span);
 	ranges[axis] = range;
-	return limited(range);
+	const [bottom, top] = span === undefined ? limited(range) : range;
+	if (axis > 0 || lane === undefined) return [bottom, top];
+	viewer.scales.drawn.set(lane.signals[0]!, (top - bottom) / shownPerStored);
+	const marginOfGrip = ((gripFactor - 1) * (top - bottom)) / 2;
+	return [bottom - marginOfGrip, top + marginOfGrip];
+}
+
+/** Replaces the values of the left axis with their logarithms, and returns the range of those. */
+function scaleLogarithmically(data: PanelData): ValueRange | undefined {
+	for (const [index, { axis }] of plot.lines.entries())
+		if (axis === 0) data.ys[index] = logarithmsOf(data.ys[index]!);
+	const rows = data.ys.filter((_, index) => plot.lines[index]?.axis === 0);
+	const extent = extentInView(data.x, rows, viewer.axis.window);
+	const [lowest, highest] = logarithmsOf([low, high]);
+	logRange = extent && settledRange(viewer.axis.isMoving ? logRange : undefined, ...extent, MIN_DECADES);
+	return logRange && withLimits(logRange, lowest ?? null, highest ?? null);
 }
 
 function draw(): void {
@@ -102,10 +138,11 @@ function draw(): void {
 		...backdrop.window,
 		pixelMs: viewer.axis.windowMs / (width - VALUE_AXIS_PX),
 	});
-	const axes = plot.units.map((unit, axis) => ({ unit, range: scale(data, axis) }));
-	canvas?.show({ axes, backdrop, data });
+	const axes = plot.units.map((unit, axis) => ({ unit, range: scale(data, axis), isLog: false }));
 	isEmpty = data.gaps.length === 0 && axes.every(({ range }) => range === undefined);
-	trendProbe(label, { ...backdrop.window, data });
+	if (lane?.isLog) axes[0] = { unit: axes[0]!.unit, range: scaleLogarithmically(data), isLog: true };
+	canvas?.show({ axes, backdrop, data, alarmLimits });
+	trendProbe(label, { ...backdrop.window, data, alarmLimits, range: axes[0]?.range });
 }
 </script>
 

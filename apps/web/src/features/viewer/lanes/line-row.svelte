@@ -4,6 +4,7 @@ import { stepSample } from "../../../charts/trend/nearest-sample.ts";
 import { decimalsInView, readingText } from "../../../charts/trend/value-scale.ts";
 import { toShown } from "../../../text/shown-unit.ts";
 import { word } from "../../../text/word.ts";
+import OnDemand from "../../../ui/on-demand.svelte";
 import type { Lane } from "../view/view.ts";
 import type { ViewerState } from "../viewer-state.svelte.ts";
 import { groupKey, type LaneLine, type LanePlot, readingDecimals } from "./lane-plots.ts";
@@ -11,6 +12,7 @@ import LaneRow from "./lane-row.svelte";
 import LineCanvas from "./line-canvas.svelte";
 import PlotSurface from "./plot-surface.svelte";
 import SignalStatus from "./signal-status.svelte";
+import ValueAxisGrip from "./value-axis-grip.svelte";
 
 interface Props {
 	viewer: ViewerState;
@@ -25,6 +27,8 @@ interface Props {
 
 const { viewer, plot, lane, height, isDrawn, children }: Props = $props();
 
+let gripFactor = $state(1);
+
 const { group, signal } = $derived(plot.lines[0]!);
 const label = $derived.by(() => {
 	if (plot.title === "") return plot.lines.map(({ name }) => name).join(", ");
@@ -37,6 +41,20 @@ function limit(ofLane: number | null | undefined, ofSignal: number | null | unde
 	const stored = ofLane ?? (plot.title === "" || signal.filter !== null ? null : ofSignal);
 	return typeof stored === "number" ? toShown(group.shown, stored) : null;
 }
+
+const isScalable = $derived(lane !== undefined && !lane.isLog && signal.kind === null && !viewer.isWall);
+const scale = (factor: number): void => viewer.scales.scale(signal.key, factor);
+
+/** The limits of the user's alarms. They apply to raw values, and an overlay could not show whose they are. */
+const alarmLimits = $derived.by(() => {
+	if (plot.title === "" || signal.filter !== null || signal.type.fields.length > 1) return [];
+	const own = viewer.thresholds.all?.filter(
+		({ attribute_id, converted_limits, sensor_id }) =>
+			sensor_id === signal.sensorId && attribute_id === signal.attributeId && !converted_limits,
+	);
+	const limits = own?.flatMap(({ above, below }) => [above ?? [], below ?? []].flat()) ?? [];
+	return limits.map((stored) => toShown(group.shown, stored));
+});
 
 function valueText(line: LaneLine): string {
 	const reading = viewer.readers.get(line.signal.key)?.reading;
@@ -109,17 +127,31 @@ function step(timeMs: number, direction: 1 | -1): number | undefined {
 			<SignalStatus {viewer} {signal} />
 		{/if}
 	{/snippet}
-	<PlotSurface {viewer} {label} {reading} {step} testid="trend">
-		{#if isDrawn}
+	<PlotSurface {viewer} {label} {reading} {step} scale={isScalable ? scale : undefined} testid="trend">
+		{#if isDrawn && signal.kind === "spectrogram"}
+			<OnDemand load={() => import("./spectrogram-canvas.svelte")}>
+				{#snippet children(
+					SpectrogramCanvas,
+				)}
+					<SpectrogramCanvas {viewer} line={plot.lines[0]!} {lane} />
+				{/snippet}
+			</OnDemand>
+		{:else if isDrawn}
 			<LineCanvas
 				{viewer}
 				{plot}
 				{label}
 				low={limit(lane?.low, signal.attribute.min)}
 				high={limit(lane?.high, signal.attribute.max)}
+				{lane}
+				{gripFactor}
+				{alarmLimits}
 			/>
 		{/if}
 	</PlotSurface>
+	{#if isScalable}
+		<ValueAxisGrip bind:factor={gripFactor} commit={scale} />
+	{/if}
 </LaneRow>
 
 <style>

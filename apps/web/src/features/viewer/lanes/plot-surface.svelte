@@ -10,11 +10,13 @@ interface Props {
 	reading: string;
 	/** Returns the time of the next or previous sample. */
 	step: (timeMs: number, direction: 1 | -1) => number | undefined;
+	/** Multiplies the span of the value axis, if the plot has one. */
+	scale?: ((factor: number) => void) | undefined;
 	testid: string;
 	children: Snippet;
 }
 
-const { viewer, label, reading, step, testid, children }: Props = $props();
+const { viewer, label, reading, step, scale, testid, children }: Props = $props();
 
 const axis = $derived(viewer.axis);
 const percent = (timeMs: number): number => 100 * Math.min(1.01, Math.max(-0.01, axis.shareOf(timeMs)));
@@ -31,8 +33,10 @@ function onkeydown(event: KeyboardEvent): void {
 	else if (event.key === "ArrowRight") moveCursor(1);
 	else if (event.key === "Home") axis.point(fromMs);
 	else if (event.key === "End") axis.point(toMs);
-	else if (event.key === "PageUp") axis.pan(-axis.windowMs / 2);
-	else if (event.key === "PageDown") axis.pan(axis.windowMs / 2);
+	else if (event.key === "PageUp") axis.pan(-axis.windowMs);
+	else if (event.key === "PageDown") axis.pan(axis.windowMs);
+	else if (event.key === "ArrowUp" && scale) scale(0.5);
+	else if (event.key === "ArrowDown" && scale) scale(2);
 	else if (event.key === "+" || event.key === "=") axis.zoom(0.5);
 	else if (event.key === "-") axis.zoom(2);
 	else if (event.key === "Enter") axis.select(axis.markedMs ?? at, at);

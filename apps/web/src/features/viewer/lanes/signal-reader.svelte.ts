@@ -91,11 +91,11 @@ export class SignalReader {
 		this.#signal = signal;
 		this.#axis = axis;
 		this.#timeline = timeline;
-		const { attribute, filter, groups, sensor, sensorId } = signal();
+		const { attribute, filter, groups, kind, sensor, sensorId } = signal();
 		this.track =
 			groups.length > 0
 				? new AttributeTrack(sensor, attribute, axis.windowMs, filter)
-				: new EventTrack(sensor, attribute);
+				: new EventTrack(sensor, attribute, kind === "events" || kind === "states" ? kind : undefined);
 		$effect(() => () => this.track.close());
 		$effect(() => {
 			const now = signal();

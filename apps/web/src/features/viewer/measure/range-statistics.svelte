@@ -2,6 +2,7 @@
 import type { RangeSummary } from "@sensocto/protocol/schemas";
 import { untrack } from "svelte";
 import { ApiError } from "../../../api/api-error.ts";
+import { readSummary } from "../../../api/measure-api.ts";
 import type { AttributeTrack } from "../../../charts/trend/data/attribute-track.svelte.ts";
 import { trendData } from "../../../charts/trend/data/trend-data.ts";
 import type { PanelGroup } from "../../../charts/trend/panel-groups.ts";
@@ -12,7 +13,7 @@ import { duration } from "../../../text/duration.ts";
 import { numberText } from "../../../text/number-text.ts";
 import { toShown } from "../../../text/shown-unit.ts";
 import { word } from "../../../text/word.ts";
-import { type Measured, readSummary } from "./measure-api.ts";
+import { type Measured, measureQuery } from "./measured.ts";
 import { meanDigits, selectionStatistics } from "./selection-statistics.ts";
 
 interface Props extends Measured {
@@ -64,14 +65,30 @@ const isPending = $derived(isSelection && stored.length === 0 && problem === "")
 const isApproximate = $derived(columns.some(({ approximate }) => approximate));
 const gapText = $derived.by(() => {
 	const { gaps } = trendData(segments, { fromMs, toMs, pixelMs: (toMs - fromMs) / 400, stride: 1 });
-	const { count, ms, reason } = gapStats(gaps, fromMs, toMs);
-	if (count === 0) return word("none");
-	return `${count} (${duration(ms)})${reason === undefined ? "" : `: ${word(reason)}`}`;
+	const drawn = gapStats(gaps, fromMs, toMs);
+	const textOf = (count: number, ms: number): string =>
+		`${count} (${duration(ms)})${drawn.reason === undefined ? "" : `: ${word(drawn.reason)}`}`;
+	const hasUnknown =
+		loaded.some((stats) => stats.n > 0 && stats.hasUnknown) || loaded.every((stats) => stats.hasUnknown);
+	if (!isSelection) {
+		if (drawn.count > 0) return textOf(drawn.count, drawn.ms);
+		return hasUnknown ? word("unknown values") : word("none");
+	}
+	if (isPending) return "…";
+	// A component without any value, such as a missing altitude, does not interrupt the others.
+	const measured = stored.some(({ count }) => count > 0) ? stored.filter(({ count }) => count > 0) : stored;
+	const [worst] = measured.flatMap(({ details }) => details ?? []).sort((a, b) => b.gaps_ms - a.gaps_ms);
+	// Only the loaded history knows the outages that interrupt a held value.
+	const prefersDrawn = worst === undefined || (track.isStepped && drawn.ms > worst.gaps_ms);
+	if (prefersDrawn) return drawn.count > 0 ? `≈ ${textOf(drawn.count, drawn.ms)}` : "—";
+	return worst.gaps > 0 ? textOf(worst.gaps, worst.gaps_ms) : word("none");
 });
+const isTooLong = $derived(stored.some(({ details, exact }) => exact && details === null));
+const maxGapMs = $derived(Math.min(Number.MAX_SAFE_INTEGER, Math.ceil(track.breakMs)));
 
 $effect.pre(() => {
 	// A failed request is repeated after a reconnection.
-	[subject, fromMs, toMs, session.state];
+	[subject, fromMs, toMs, maxGapMs, session.state];
 	stored = [];
 	problem = "";
 	return untrack(() => {
@@ -90,7 +107,7 @@ async function request(signal: AbortSignal): Promise<void> {
 	try {
 		const measured = { sensor, attribute, filter, range };
 		const summaries = await Promise.all(
-			group.components.map(({ index }) => readSummary(measured, index, signal)),
+			group.components.map(({ index }) => readSummary(measureQuery(measured, index, signal), maxGapMs)),
 		);
 		if (!signal.aborted) stored = summaries;
 	} catch (error) {
@@ -98,7 +115,7 @@ async function request(signal: AbortSignal): Promise<void> {
 	}
 }
 
-type Statistic = Exclude<keyof TrendStats, "approximate">;
+type Statistic = Exclude<keyof TrendStats, "approximate" | "hasUnknown">;
 
 function valueText(statistic: Statistic, value: number): string {
 	if (statistic === "n") return numberText(value, 0);
@@ -113,6 +130,12 @@ function cellText(statistic: Statistic, stats: TrendStats): string {
 	if (stats.n === 0 && track.loading) return "…";
 	if (value === undefined) return isPending ? "…" : "—";
 	return `${stats.approximate ? "≈ " : ""}${valueText(statistic, value)}`;
+}
+
+function deviationText(column: number): string {
+	const sd = stored[column]?.details?.sd;
+	if (typeof sd !== "number") return isPending ? "…" : "—";
+	return numberText(sd * group.shown.scale, meanDigits(sd * group.shown.scale, digits));
 }
 </script>
 
@@ -148,6 +171,14 @@ function cellText(statistic: Statistic, stats: TrendStats): string {
 			{@render row(word("mean"), "mean")}
 			{@render row(word("max"), "max")}
 			{@render row("n", "n")}
+			{#if isSelection}
+				<tr>
+					<th scope="row"><abbr title="Standard deviation">SD</abbr></th>
+					{#each columns as _, column (column)}
+						<td>{deviationText(column)}</td>
+					{/each}
+				</tr>
+			{/if}
 			<tr>
 				<th scope="row">gaps</th>
 				<td colspan={columns.length}>{gapText}</td>
@@ -161,6 +192,8 @@ function cellText(statistic: Statistic, stats: TrendStats): string {
 			<span>These statistics are not exact.</span>
 			<span>{problem || word("Some samples have expired or are not stored.")}</span>
 		</p>
+	{:else if isTooLong}
+		<p class="text-muted">Select at most a million samples for the SD and all gaps.</p>
 	{/if}
 </div>
 

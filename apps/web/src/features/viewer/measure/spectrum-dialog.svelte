@@ -2,7 +2,7 @@
 import ChartSpline from "@lucide/svelte/icons/chart-spline";
 import type { PanelGroup } from "../../../charts/trend/panel-groups.ts";
 import DialogButton from "../../../ui/dialog-button.svelte";
-import type { Measured } from "./measure-api.ts";
+import type { Measured } from "./measured.ts";
 import SpectrumResult from "./spectrum-result.svelte";
 
 const props: Measured & { group: PanelGroup; name: string } = $props();

@@ -3,14 +3,16 @@ import { SPECTRUM_LIMITS } from "@sensocto/protocol";
 import type { RangeSpectrum } from "@sensocto/protocol/schemas";
 import { untrack } from "svelte";
 import { ApiError } from "../../../api/api-error.ts";
+import { readSpectrum } from "../../../api/measure-api.ts";
 import type { PanelGroup } from "../../../charts/trend/panel-groups.ts";
 import { roundedText, significantText } from "../../../text/number-text.ts";
 import Loading from "../../../ui/loading.svelte";
 import Problem from "../../../ui/problem.svelte";
 import { saveText } from "../../../ui/save-text.ts";
 import FilterNote from "../filter/filter-note.svelte";
-import { type Measured, readSpectrum } from "./measure-api.ts";
+import { type Measured, measureQuery } from "./measured.ts";
 import SpectrumPlot from "./spectrum-plot.svelte";
+import { spectrumProblem } from "./spectrum-problem.ts";
 
 const props: Measured & { group: PanelGroup; name: string; close: () => void } = $props();
 
@@ -29,7 +31,7 @@ const segments = $derived(SPECTRUM_LIMITS.segments.filter((length) => length <= 
 $effect(() => {
 	let isCurrent = true;
 	problem = "";
-	readSpectrum(measured, component, segment).then(
+	readSpectrum(measureQuery(measured, component), segment).then(
 		(response) => {
 			if (isCurrent) result = response;
 		},
@@ -41,17 +43,6 @@ $effect(() => {
 		isCurrent = false;
 	};
 });
-
-function reasonOf(reason: NonNullable<RangeSpectrum["problem"]>, count: number): string {
-	if (reason === "too_few_samples")
-		return `A spectrum needs at least ${Math.max(SPECTRUM_LIMITS.minSamples, segment ?? 0)} stored samples, but the selection has ${count}.`;
-	if (reason === "too_many_samples")
-		return `A spectrum can use at most ${roundedText(SPECTRUM_LIMITS.maxSamples)} samples, but the selection has ${roundedText(count)}.`;
-	if (reason === "gaps") return "Samples are missing in the selection. Select a range without gaps.";
-	if (reason === "irregular") return "The samples are irregular. A spectrum needs evenly spaced samples.";
-	if (reason === "constant") return "The signal is constant in the selection.";
-	return "Samples in the selection have expired. Only their summaries remain.";
-}
 
 function download(stepHz: number): void {
 	const rows = density.map((value, bin) => `${bin * stepHz},${value}\n`);
@@ -74,9 +65,14 @@ function download(stepHz: number): void {
 {#if problem}
 	<Problem message={problem} />
 {:else if result?.problem}
-	<p role="status">{reasonOf(result.problem, result.count)}</p>
+	<p role="status">{spectrumProblem(result.problem, result.count, segment)}</p>
+	{#if segment !== undefined}
+		<button type="button" class="btn justify-self-start" onclick={() => (segment = undefined)}>
+			Use the default resolution
+		</button>
+	{/if}
 {:else if result && spectrum}
-	<SpectrumPlot {density} stepHz={spectrum.step_hz} peakHz={spectrum.peak_hz} unit={group.shown.unit}>
+	<SpectrumPlot {density} stepHz={spectrum.step_hz} unit={group.shown.unit}>
 		<label class="field">
 			<span>Resolution</span>
 			<select class="select" bind:value={() => segment ?? spectrum.segment, (length) => (segment = length)}>
@@ -86,10 +82,15 @@ function download(stepHz: number): void {
 			</select>
 		</label>
 	</SpectrumPlot>
+	{#if spectrum.gaps}
+		<p data-testid="spectrum-gaps">
+			Gaps in the selection: {spectrum.gaps}. The spectrum averages only the windows between them.
+		</p>
+	{/if}
 	<p>
 		<span
-			>Welch's method on {roundedText(result.count)} samples, with half-overlapping Hann windows. In
-			Python:</span
+			>Welch's method on {roundedText(spectrum.used ?? result.count)} samples, with half-overlapping Hann
+			windows. In Python:</span
 		>
 		<code class="block wrap-anywhere"
 			>scipy.signal.welch(x, fs={spectrum.rate_hz}, nperseg={spectrum.segment})</code

@@ -1,10 +1,11 @@
 <script lang="ts">
 import { MAX_SIGNALS } from "../../../charts/compare/compare-query.ts";
 import { asTyped, fromTyped } from "../../../text/shown-unit.ts";
+import { word } from "../../../text/word.ts";
 import Problem from "../../../ui/problem.svelte";
 import { type LanePlot, MAX_UNITS, unitsOf } from "../lanes/lane-plots.ts";
-import { changed, type Lane, moved, overlaid, separated, without } from "../view/view.ts";
-import type { ViewerSignal } from "../view/viewer-signals.ts";
+import { AUTOMATIC_SCALE, changed, type Lane, moved, overlaid, separated, without } from "../view/view.ts";
+import { kindsOf, type ViewerSignal } from "../view/viewer-signals.ts";
 import type { ViewerState } from "../viewer-state.svelte.ts";
 
 interface Props {
@@ -17,16 +18,22 @@ interface Props {
 
 const { viewer, lane, signal, plots, close }: Props = $props();
 
+const KIND_NAMES = { spectrogram: "Spectrogram", events: "Events", states: "States" } as const;
+
+/** The axis of a spectrogram. */
+const HERTZ = { unit: "Hz", scale: 1, offset: 0 };
+
 let problem = $state("");
 
 const key = $derived(signal.key);
 const lanes = $derived(viewer.view.lanes);
 const position = $derived(lanes.findIndex(({ signals }) => signals.includes(key)));
-const shown = $derived(plots[0]?.lines[0]?.group.shown);
+const shown = $derived(signal.kind === "spectrogram" ? HERTZ : plots[0]?.lines[0]?.group.shown);
+const kinds = $derived(lane.signals.length === 1 ? kindsOf(signal) : []);
 
 /** The signals that fit into this lane. */
 const candidates = $derived.by(() => {
-	if (plots.length === 0 || lane.signals.length >= MAX_SIGNALS) return [];
+	if (plots.length === 0 || signal.kind !== null || lane.signals.length >= MAX_SIGNALS) return [];
 	const groups = viewer.signalsOf(lane.signals).flatMap((each) => each.groups);
 	const others = viewer.plotted.filter((other) => !lane.signals.includes(other.key));
 	return others.filter((other) => unitsOf([...groups, ...other.groups]).length <= MAX_UNITS);
@@ -55,7 +62,12 @@ function setScale(event: SubmitEvent): void {
 	const low = read("low");
 	const high = read("high");
 	if (low !== null && high !== null && low >= high) problem = "The maximum must be above the minimum.";
-	else apply((all) => changed(all, key, { low, high }));
+	else apply((all) => changed(all, key, { low, high, span: null, isLog: fields.has("log") }));
+}
+
+function setKind(name: string): void {
+	const kind = kinds.find((each) => each === name) ?? null;
+	apply((all) => changed(all, key, { ...AUTOMATIC_SCALE, isLog: false, kind }));
 }
 </script>
 
@@ -113,6 +125,17 @@ function setScale(event: SubmitEvent): void {
 		</button>
 	{/if}
 </div>
+{#if kinds.length > 0}
+	<label class="field">
+		<span class="text-caption">Show as</span>
+		<select class="select" bind:value={() => signal.kind ?? "", setKind}>
+			<option value="">Lines</option>
+			{#each kinds as kind (kind)}
+				<option value={kind}>{word(KIND_NAMES[kind])}</option>
+			{/each}
+		</select>
+	</label>
+{/if}
 {#if candidates.length > 0}
 	<form onsubmit={overlay}>
 		<div class="flex gap-1.5 min-w-0">
@@ -128,10 +151,24 @@ function setScale(event: SubmitEvent): void {
 {#if shown}
 	<form onsubmit={setScale}>
 		<div class="flex items-end gap-1.5 phone:grid phone:grid-cols-2">
-			{@render limit("low", "Minimum")}
+			{#if signal.kind === null}
+				{@render limit("low", "Minimum")}
+			{/if}
 			{@render limit("high", "Maximum")}
 			<button type="submit" class="btn">Set scale</button>
 		</div>
+		{#if signal.kind === null}
+			<label class="hstack gap-2 phone:touch-target">
+				<input
+					type="checkbox"
+					class="checkbox checkbox-sm"
+					name="log"
+					defaultChecked={lane.isLog}
+					onchange={(event) => event.currentTarget.form?.requestSubmit()}
+				>
+				<span>Logarithmic axis</span>
+			</label>
+		{/if}
 		<Problem message={problem} />
 	</form>
 {/if}

@@ -70,7 +70,7 @@ async function save(): Promise<void> {
 	{#if signal.filter !== null}
 		<p>This alarm checks the raw signal. For an alarm on the filtered one, keep it as a formula.</p>
 	{/if}
-	<AlarmDialog {sensorId} {attribute} {close} />
+	<AlarmDialog {sensorId} {attribute} {close} onclosed={viewer.thresholds.reload} />
 {:else if page === "hrv"}
 	<HrvDialog
 		{sensor}

@@ -3,8 +3,9 @@ import { Attempt } from "../../../api/attempt.svelte.ts";
 import Problem from "../../../ui/problem.svelte";
 import CleanEeg from "../filter/clean-eeg.svelte";
 import { savePicture } from "../picture.ts";
-import { grouped, type Lane, withFilter } from "../view/view.ts";
+import { AUTOMATIC_SCALE, grouped, type Lane, withFilter } from "../view/view.ts";
 import type { ViewerState } from "../viewer-state.svelte.ts";
+import LaneList from "./lane-list.svelte";
 
 interface Props {
 	viewer: ViewerState;
@@ -16,6 +17,8 @@ interface Props {
 
 const { viewer, title, href, close }: Props = $props();
 
+let isListOpen = $state(false);
+
 const attempt = new Attempt();
 const view = $derived(viewer.view);
 
@@ -23,59 +26,81 @@ function arrange(change: (all: readonly Lane[]) => readonly Lane[]): void {
 	view.change(change);
 	close();
 }
+
+function equalise(): void {
+	viewer.scales.equalise();
+	close();
+}
 </script>
 
-<h2>This view</h2>
-<div class="grid grid-cols-2 gap-1.5">
-	<button
-		type="button"
-		class="btn"
-		disabled={viewer.drawsAll}
-		data-testid="save-picture"
-		onclick={() => attempt.run(() => savePicture(viewer, title).then(close))}
-	>
-		{viewer.drawsAll ? "Preparing …" : "Save a picture"}
-	</button>
-	<a class="btn" href="{href}&wall=1" data-testid="wall">Wall display</a>
-	{#if view.ids.length > 1}
+{#if isListOpen}
+	<LaneList {view} {close} />
+{:else}
+	<h2>This view</h2>
+	<div class="grid grid-cols-2 gap-1.5">
+		<button type="button" class="btn" onclick={() => (isListOpen = true)}>Choose lanes</button>
+		{#if viewer.scales.likeLanes.some((keys) => keys.length > 1)}
+			<button type="button" class="btn" onclick={equalise}>Same scale</button>
+		{/if}
+		{#if view.lanes.some(({ span }) => span !== null)}
+			<button
+				type="button"
+				class="btn"
+				onclick={() => arrange((all) => all.map((lane) => ({ ...lane, ...AUTOMATIC_SCALE })))}
+			>
+				Automatic scales
+			</button>
+		{/if}
 		<button
 			type="button"
 			class="btn"
-			data-testid="arrange-together"
-			onclick={() => arrange(() => view.byUnit())}
+			disabled={viewer.drawsAll}
+			data-testid="save-picture"
+			onclick={() => attempt.run(() => savePicture(viewer, title).then(close))}
 		>
-			One lane per unit
+			{viewer.drawsAll ? "Preparing …" : "Save a picture"}
 		</button>
-		<button
-			type="button"
-			class="btn"
-			data-testid="arrange-stacked"
-			onclick={() => arrange((all) => grouped(all, (key) => key))}
-		>
-			One lane per signal
-		</button>
-	{/if}
-	<CleanEeg {viewer} class="btn" done={close} />
-	{#if viewer.filtered.length > 0}
-		<button
-			type="button"
-			class="btn"
-			onclick={() =>
-				arrange((all) =>
-					withFilter(
-						all,
-						viewer.filtered.map(({ key }) => key),
-						null,
-					),
-				)}
-		>
-			Remove all filters
-		</button>
-	{/if}
-	{#if view.ownId !== undefined}
-		<button type="button" class="btn" onclick={() => arrange(() => [])}>Reset the lanes</button>
-	{/if}
-	<a class="btn" href="/help/viewer#moving">Gestures and keys</a>
-</div>
-<Problem message={attempt.problem} />
-<button type="button" class="btn justify-self-end" onclick={close}>Close</button>
+		<a class="btn" href="{href}&wall=1" data-testid="wall">Wall display</a>
+		{#if view.ids.length > 1}
+			<button
+				type="button"
+				class="btn"
+				data-testid="arrange-together"
+				onclick={() => arrange(() => view.byUnit())}
+			>
+				One lane per unit
+			</button>
+			<button
+				type="button"
+				class="btn"
+				data-testid="arrange-stacked"
+				onclick={() => arrange((all) => grouped(all, (key) => key))}
+			>
+				One lane per signal
+			</button>
+		{/if}
+		<CleanEeg {viewer} class="btn" done={close} />
+		{#if viewer.filtered.length > 0}
+			<button
+				type="button"
+				class="btn"
+				onclick={() =>
+					arrange((all) =>
+						withFilter(
+							all,
+							viewer.filtered.map(({ key }) => key),
+							null,
+						),
+					)}
+			>
+				Remove all filters
+			</button>
+		{/if}
+		{#if view.ownId !== undefined}
+			<button type="button" class="btn" onclick={() => arrange(() => [])}>Reset the lanes</button>
+		{/if}
+		<a class="btn" href="/help/viewer#moving">Gestures and keys</a>
+	</div>
+	<Problem message={attempt.problem} />
+	<button type="button" class="btn justify-self-end" onclick={close}>Close</button>
+{/if}

@@ -1,5 +1,5 @@
 import { readSignals, signalKey } from "../../../charts/compare/compare-query.ts";
-import { filtered, type Lane, MAX_VIEW_SIGNALS } from "./view.ts";
+import { filtered, LANE_KINDS, type Lane, MAX_VIEW_SIGNALS } from "./view.ts";
 
 /**
  * Parses the `lanes` parameter, as in `a/ecg;tall,a/temp|b/temp;min=10;max=30`. Skips invalid and repeated parts.
@@ -15,11 +15,16 @@ export function readLanes(text: string | null, sensorId = ""): Lane[] {
 		const keys = names.split("|").map((name) => (name.includes("/") ? name : prefixOf(sensorId) + name));
 		const filter = options.includes("filter") ? lastFilter : readFilter(options);
 		lastFilter = filter ?? lastFilter;
+		const span = readLimit(options, "span=");
 		return {
 			signals: keys.flatMap((key) => readSignals(key)).map(signalKey),
 			isTall: options.includes("tall"),
 			low: readLimit(options, "min="),
 			high: readLimit(options, "max="),
+			span: span !== null && span > 0 ? span : null,
+			isLog: options.includes("log"),
+			kind: LANE_KINDS.find((kind) => options.includes(kind)) ?? null,
+			hidden: options.flatMap((option) => /^hide=(\d{1,3})$/.exec(option)?.[1] ?? []).map(Number),
 			filter,
 		};
 	});
@@ -35,11 +40,15 @@ export function readLanes(text: string | null, sensorId = ""): Lane[] {
 export function writeLanes(lanes: readonly Lane[], sensorId = ""): string {
 	const prefix = prefixOf(sensorId);
 	let lastFilter: string | null = null;
-	const written = lanes.map(({ filter, high, isTall, low, signals }) => {
+	const written = lanes.map(({ filter, hidden, high, isLog, isTall, kind, low, signals, span }) => {
 		const parts = [signals.map((key) => (key.startsWith(prefix) ? key.slice(prefix.length) : key)).join("|")];
 		if (isTall) parts.push("tall");
 		if (low !== null) parts.push(`min=${low}`);
 		if (high !== null) parts.push(`max=${high}`);
+		if (span !== null) parts.push(`span=${span}`);
+		if (isLog) parts.push("log");
+		if (kind !== null) parts.push(kind);
+		parts.push(...hidden.map((component) => `hide=${component}`));
 		if (filter !== null)
 			parts.push(filter === lastFilter ? "filter" : `filter=${filter.replace(/[%,;]/g, encodeURIComponent)}`);
 		lastFilter = filter ?? lastFilter;

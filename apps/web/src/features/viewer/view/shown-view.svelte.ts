@@ -48,7 +48,7 @@ export class ShownView {
 	readonly ids: readonly SignalId[] = $derived(idsOf(this.#requested));
 
 	readonly signals: ReadonlyMap<string, ViewerSignal> = $derived(
-		viewerSignals(this.ids, this.sensors, this.#colorOf, filtersOf(this.#requested)),
+		viewerSignals(this.ids, this.sensors, this.#colorOf, lanesByKey(this.#requested)),
 	);
 
 	/** The signals that were deleted, or that the user may not see. */
@@ -93,8 +93,8 @@ export class ShownView {
 	}
 }
 
-function filtersOf(lanes: readonly Lane[]): Map<string, string | null> {
-	return new Map(lanes.flatMap(({ filter, signals }) => signals.map((key) => [key, filter] as const)));
+function lanesByKey(lanes: readonly Lane[]): Map<string, Lane> {
+	return new Map(lanes.flatMap((lane) => lane.signals.map((key) => [key, lane] as const)));
 }
 
 function idsOf(lanes: readonly Lane[]): SignalId[] {

@@ -5,6 +5,7 @@ import { readLanes, writeLanes } from "./lanes-query.ts";
 import {
 	changed,
 	grouped,
+	LANE_KINDS,
 	MAX_VIEW_SIGNALS,
 	moved,
 	overlaid,
@@ -12,6 +13,7 @@ import {
 	withFilter,
 	without,
 	withSignals,
+	withSpans,
 } from "./view.ts";
 
 it.each([
@@ -22,6 +24,11 @@ it.each([
 	["moves a lane to the top", (lanes) => moved(lanes, "s/d", "s/a"), "d,a|b;min=0,c"],
 	["overlays a signal", (lanes) => overlaid(lanes, "s/b", "s/d"), "a;min=0,c,d|b"],
 	["separates a signal", (lanes) => separated(lanes, "s/b"), "a;min=0,b,c,d"],
+	[
+		"replaces limits with a span",
+		(lanes) => withSpans(lanes, new Map([["s/a", 200 / 3]])),
+		"a|b;span=66.7,c,d",
+	],
 	["enlarges a lane", (lanes) => changed(lanes, "s/c", { isTall: true }), "a|b;min=0,c;tall,d"],
 	[
 		"filters lanes, and drops their limits",
@@ -50,7 +57,15 @@ it("reads the lanes that it writes, whatever characters the IDs have", () => {
 		fc.property(
 			keys,
 			id,
-			fc.record({ isTall: fc.boolean(), low: limit, high: limit }),
+			fc.record({
+				isTall: fc.boolean(),
+				low: limit,
+				high: limit,
+				span: fc.option(fc.double({ min: 1e-9, max: 1e9, noNaN: true })),
+				isLog: fc.boolean(),
+				kind: fc.option(fc.constantFrom(...LANE_KINDS)),
+				hidden: fc.array(fc.nat(99)),
+			}),
 			fc.array(fc.option(fc.oneof(id, fc.constantFrom("mean(x, 1s)", "%2C")))),
 			(all, own, options, filters) => {
 				const lanes = grouped(withSignals([], all), (key) => String(key.length % 3)).map((lane, index) => ({

@@ -1,3 +1,6 @@
+/** The ways in which a lane can show numbers without lines. */
+export const LANE_KINDS = ["events", "states", "spectrogram"] as const;
+
 /** One lane of a view. */
 export interface Lane {
 	/** The keys of its signals; see `signalKey`. Several signals are overlaid. */
@@ -6,6 +9,13 @@ export interface Lane {
 	/** Limits of the left value axis, in the stored unit of the first signal. A null limit is the signal's own. */
 	readonly low: number | null;
 	readonly high: number | null;
+	/** Height of the left value axis, in the same unit. It is centred on the values, and replaces the limits. */
+	readonly span: number | null;
+	readonly isLog: boolean;
+	/** Null for the signal's own kind. Only a single signal can have another. */
+	readonly kind: (typeof LANE_KINDS)[number] | null;
+	/** Indexes of the first signal's components that are not drawn. */
+	readonly hidden: readonly number[];
 	/** An expression in `x` that is applied to each of its signals. */
 	readonly filter: string | null;
 }
@@ -13,12 +23,17 @@ export interface Lane {
 /** Maximum number of signals in a view. A sensor cannot have more. */
 export const MAX_VIEW_SIGNALS = 256;
 
+/** The scale that follows the values. */
+export const AUTOMATIC_SCALE = { low: null, high: null, span: null } as const;
+
 /** Returns a lane with the default height and scale. */
 export const laneOf = (...signals: string[]): Lane => ({
 	signals,
 	isTall: false,
-	low: null,
-	high: null,
+	...AUTOMATIC_SCALE,
+	isLog: false,
+	kind: null,
+	hidden: [],
 	filter: null,
 });
 
@@ -35,7 +50,7 @@ export function filtered(lanes: readonly Lane[], isKept: (key: string) => boolea
 		if (signals.length === 0) return [];
 		return signals[0] === lane.signals[0]
 			? { ...lane, signals }
-			: { ...lane, signals, low: null, high: null };
+			: { ...lane, signals, ...AUTOMATIC_SCALE, hidden: [] };
 	});
 }
 
@@ -55,7 +70,17 @@ export function changed(lanes: readonly Lane[], key: string, change: Partial<Lan
 export function withFilter(lanes: readonly Lane[], keys: readonly string[], filter: string | null): Lane[] {
 	return lanes.map((lane) => {
 		const changes = lane.filter !== filter && lane.signals.some((key) => keys.includes(key));
-		return changes ? { ...lane, filter, low: null, high: null } : lane;
+		return changes ? { ...lane, filter, ...AUTOMATIC_SCALE } : lane;
+	});
+}
+
+/** Sets the span of the lanes whose first signal has one in `spans`. */
+export function withSpans(lanes: readonly Lane[], spans: ReadonlyMap<string, number>): Lane[] {
+	return lanes.map((lane) => {
+		const span = spans.get(lane.signals[0]!);
+		return span === undefined
+			? lane
+			: { ...lane, ...AUTOMATIC_SCALE, span: Number(span.toPrecision(3)), isLog: false };
 	});
 }
 
@@ -68,7 +93,7 @@ export function moved(lanes: readonly Lane[], key: string, target: string): Lane
 /** Moves a signal into the lane of another signal, `target`. */
 export function overlaid(lanes: readonly Lane[], key: string, target: string): Lane[] {
 	return without(lanes, key).map((lane) =>
-		lane.signals.includes(target) ? { ...lane, signals: [...lane.signals, key] } : lane,
+		lane.signals.includes(target) ? { ...lane, kind: null, signals: [...lane.signals, key] } : lane,
 	);
 }
 

@@ -8,6 +8,7 @@ import { type PanelGroup, panelGroups } from "../../../charts/trend/panel-groups
 import { distinctNames } from "../../../stores/shown-names.ts";
 import { readableName, sentenceCase } from "../../../text/readable-name.ts";
 import { filteredUnit } from "../filter/filtered-unit.ts";
+import type { Lane } from "./view.ts";
 
 /** A signal of a view that exists, and that the user may see. */
 export interface ViewerSignal extends SignalId {
@@ -24,6 +25,8 @@ export interface ViewerSignal extends SignalId {
 	readonly groups: readonly PanelGroup[];
 	/** The expression in `x` whose results are shown instead of its samples. */
 	readonly filter: string | null;
+	/** Set if its numbers are shown without lines. */
+	readonly kind: Lane["kind"];
 }
 
 /** Whether a signal is shown as a map or a figure. */
@@ -33,6 +36,27 @@ export const hasFigure = (type: AttributeType): boolean =>
 /** Whether a signal is shown as lines only, so that it can have a filter. */
 export const isFilterable = ({ groups, type }: Pick<ViewerSignal, "groups" | "type">): boolean =>
 	groups.length > 0 && !hasFigure(type);
+
+/** Returns the kinds of lane that can show a signal, beside its own. */
+export function kindsOf({
+	attribute,
+	type,
+}: Pick<ViewerSignal, "attribute" | "type">): NonNullable<Lane["kind"]>[] {
+	if (hasLabels(attribute) || hasFigure(type)) return [];
+	return type.fields.length === 1 ? ["spectrogram", "events", "states"] : ["spectrogram"];
+}
+
+/** Returns the plots without the hidden components, unless none would remain. */
+function shownGroups(groups: readonly PanelGroup[], hidden: readonly number[]): readonly PanelGroup[] {
+	const shown = groups.flatMap((group) => {
+		const components = group.components.filter(({ index }) => !hidden.includes(index));
+		// A single line has no legend, so the title must name it.
+		const isSingled = components.length === 1 && group.components.length > 1;
+		const title = isSingled ? `${group.title} ${components[0]!.label}`.trim() : group.title;
+		return components.length === 0 ? [] : { ...group, title, components };
+	});
+	return shown.length > 0 ? shown : groups;
+}
 
 /** Returns a distinct label for each attribute ID. Signals of one type are named after their IDs. */
 export function signalLabels(attributes: readonly AttributeSummary[]): Map<string, string> {
@@ -63,7 +87,7 @@ export function viewerSignals(
 	ids: readonly SignalId[],
 	sensors: readonly SensorSummary[],
 	colorOf: (sensorId: string) => string,
-	filters: ReadonlyMap<string, string | null> = new Map(),
+	lanes: ReadonlyMap<string, Lane> = new Map(),
 ): Map<string, ViewerSignal> {
 	const wanted = new Set(ids.map(signalKey));
 	const sensorNames = distinctNames(sensors.map(({ sensor_id, sensor_name }) => [sensor_id, sensor_name]));
@@ -84,8 +108,13 @@ export function viewerSignals(
 				(attributeId === "value" || sensorName.toLowerCase().endsWith(` ${label.toLowerCase()}`));
 			const qualified = isImplied ? sensorName : `${sensorName}: ${label}`;
 			const name = sensors.length > 1 ? qualified : sentenceCase(label);
-			const groups = hasLabels(attribute) ? [] : panelGroups(type, attribute.unit);
-			const filter = isFilterable({ groups, type }) ? (filters.get(keyOf(attribute)) ?? null) : null;
+			const lane = lanes.get(keyOf(attribute));
+			const kind =
+				kindsOf({ attribute, type }).find((each) => each === lane?.kind && lane.signals.length === 1) ?? null;
+			const hidden = lane?.signals[0] === keyOf(attribute) ? lane.hidden : [];
+			const isLabelled = hasLabels(attribute) || kind === "events" || kind === "states";
+			const groups = isLabelled ? [] : shownGroups(panelGroups(type, attribute.unit), hidden);
+			const filter = isFilterable({ groups, type }) ? (lane?.filter ?? null) : null;
 			const sensorToken = sensor.color ? seriesStyle(sensorId, sensor.color).token : colorOf(sensorId);
 			const token = attribute.color
 				? seriesStyle(sensorId, attribute.color).token
@@ -104,6 +133,7 @@ export function viewerSignals(
 					shown: filteredUnit({ attribute, filter, type }, group.components[0]!.index),
 				})),
 				filter,
+				kind,
 				token,
 			};
 		});
