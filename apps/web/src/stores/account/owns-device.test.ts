@@ -12,6 +12,7 @@ it.each([
 	["the user's browser", { owner_id: "ann", sensor_id: "phone-a1" }, false, false],
 	["a paired phone", { owner_id: "ann", sensor_id: "paired-a1" }, false, false],
 	["an app's practice", { owner_id: "ann", sensor_id: "app-practice", sensor_type: "phone" }, false, false],
+	["an own formula", { owner_id: "ann", formula_id: "1" }, true, false],
 	["the server's machine", { sensor_type: "host" }, true, false],
 	["a simulated sensor", { provenance: "simulated" }, true, false],
 	["a room's synchrony", { sensor_id: "sync:1" }, true, false],
