@@ -79,7 +79,8 @@ test("a dew point is created from a preset, raises an alarm, and is edited and d
 		await expect(page.getByTestId("formulas")).toContainText("Dew point");
 		await page.keyboard.press("Control+k");
 		await page.getByTestId("palette-input").fill("Formulas");
-		await page.keyboard.press("Enter");
+		await page.getByRole("option", { name: /^Formulas/ }).click();
+		await expect(page).toHaveURL("/formulas");
 		await page.getByTestId("formulas").getByRole("link", { name: "Dew point", exact: true }).click();
 		await page.getByTestId("formula-note").getByTestId("formula-delete").click();
 		await page.getByRole("dialog").getByRole("button", { name: "Delete" }).click();
