@@ -133,8 +133,8 @@ describe("a room's document", () => {
 		ann.note("NUL \0");
 		ann.note("x".repeat(20_000));
 		ann.note("right");
-		await waitUntil(() => ann.notes.length === 1 && bob.notes.length === 1);
-		expect([ann.notes, bob.notes, await stored(id)]).toEqual(Array(3).fill(["right"]));
+		const copies = async () => [ann.notes, bob.notes, await stored(id)];
+		await expect.poll(copies, { timeout: 20_000 }).toEqual(Array(3).fill(["right"]));
 	});
 
 	it("keeps saved changes when the server is killed, and merges those made during the outage", async () => {
