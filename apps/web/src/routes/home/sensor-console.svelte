@@ -62,7 +62,7 @@ const entries = $derived(
 		</div>
 		<div class="side grid gap-5.5 min-w-0">
 			<!-- Simulated problems are not urgent. -->
-			<div class={[!usage.exploresDemo && "phone:-order-2"]}><ConcernList {sensors} /></div>
+			<div class={[!usage.exploresDemo && "phone:-order-2"]}><ConcernList sensors={devices} /></div>
 			<UnusualList {sensors} />
 			<ShareCard />
 			<MyRooms />
