@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { SamplePage } from "@sensocto/formats";
-import { type JsonValue, toMicroseconds } from "@sensocto/protocol";
-import type { Overview, Signal } from "./signal.ts";
+import type { JsonValue } from "@sensocto/protocol";
+import { type Overview, pointsOf, type Signal } from "./signal.ts";
 
 /** Maximum number of samples that one request compares. */
 const MAX_SAMPLES = 10_000_000;
@@ -40,13 +40,11 @@ export async function onlyChanges(signal: Signal, overview: Overview, maxPoints:
 	}
 	if (last === undefined || times[0]! > overview.t0 + (overview.dt[0] ?? 0) + SUMMARY_MS) return overview;
 	if (times.at(-1) !== last.times.at(-1)) add(last, last.times.length - 1);
-	const t0 = Math.floor(times[0]!);
 	return {
 		...overview,
 		decimated: false,
 		changes: true,
-		t0,
-		dt: times.map((time) => toMicroseconds(time - t0)),
+		...pointsOf(times),
 		v: values.map((value) => (Number.isNaN(value) ? null : value)),
 	};
 }

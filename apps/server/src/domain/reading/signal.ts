@@ -1,10 +1,16 @@
 import type { BeatCorrection, ExportedSignal, SamplePage } from "@sensocto/formats";
-import { type AttributeType, phrase, SensoctoError, typeOfAttribute } from "@sensocto/protocol";
+import {
+	type AttributeType,
+	phrase,
+	SensoctoError,
+	toMicroseconds,
+	typeOfAttribute,
+} from "@sensocto/protocol";
 import type { historySchema, ResponseBody } from "@sensocto/protocol/schemas";
 import type { Minute } from "../../storage/history/hours/minute-summaries.ts";
 import type { TimeRange } from "../../storage/history/read/stored-hours.ts";
 
-export { ALL_TIME } from "../../storage/history/history-limits.ts";
+export { ALL_TIME, GAP_INTERVALS } from "../../storage/history/history-limits.ts";
 export type { Minute, TimeRange };
 
 /**
@@ -148,6 +154,12 @@ export function fieldIndex(names: readonly string[], name: string | undefined): 
 /** Returns the part of a response that states a signal's filter. It is empty for an unfiltered signal. */
 export function filterOf({ filter }: Signal): Pick<Overview, "filter"> {
 	return filter === undefined ? {} : { filter };
+}
+
+/** Returns ascending times in the format of an overview. */
+export function pointsOf(times: readonly number[]): Pick<Overview, "dt" | "t0"> {
+	const t0 = Math.floor(times[0] ?? 0);
+	return { t0, dt: times.map((time) => toMicroseconds(time - t0)) };
 }
 
 /** Returns the time of a signal's first raw sample within ranges that are in order. */

@@ -1,13 +1,10 @@
 import { SPECTRUM_LIMITS } from "@sensocto/protocol";
 import type { RangeSummary } from "@sensocto/protocol/schemas";
 import { median, Welford } from "@sensocto/signals";
-import type { Minutes } from "../reading/signal.ts";
+import { GAP_INTERVALS, type Minutes } from "../reading/signal.ts";
 import { evenRuns } from "./even-runs.ts";
 import { knownSamples } from "./known-samples.ts";
 import type { Selection } from "./range-summary.ts";
-
-/** A silence of more than this many typical intervals is a gap, as in the history. */
-const GAP_INTERVALS = 3;
 
 /** A slower signal has readings, and one that is missing is no gap. */
 const MIN_EVEN_HZ = 1;

@@ -1,5 +1,4 @@
 import type { Block } from "@sensocto/formulas";
-import { toMicroseconds } from "@sensocto/protocol";
 import { clipRanges } from "../../../policy/grants.ts";
 import { GapFinder } from "../../../storage/history/read/gap-finder.ts";
 import { collectorOf } from "../../../storage/history/read/read-range.ts";
@@ -8,6 +7,7 @@ import {
 	type NeighbourOptions,
 	type Overview,
 	type OverviewOptions,
+	pointsOf,
 	type SignalDescription,
 	type TimeRange,
 } from "../signal.ts";
@@ -182,11 +182,6 @@ function unknownTimesOf({ formula, inputs }: Results, range: TimeRange): Map<str
 			new UnknownTimes(range, 1_000 * maxGapS, readableOf(inputs.get(name)!)),
 		]),
 	);
-}
-
-function pointsOf(times: readonly number[]): Pick<Overview, "dt" | "t0"> {
-	const t0 = Math.floor(times[0] ?? 0);
-	return { t0, dt: times.map((time) => toMicroseconds(time - t0)) };
 }
 
 function responseValues(values: ArrayLike<unknown>): (number | null)[] {

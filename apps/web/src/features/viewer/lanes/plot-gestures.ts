@@ -12,6 +12,10 @@ const WHEEL_LINE_PX = 16;
 /** From this window on, a pointer cannot resolve fractions of a millisecond. */
 const WHOLE_MS_WINDOW = 500;
 
+/** Returns the pixels per unit of a wheel event's deltas. */
+export const wheelUnitPx = ({ deltaMode }: WheelEvent): number =>
+	deltaMode === WheelEvent.DOM_DELTA_PIXEL ? 1 : WHEEL_LINE_PX;
+
 type Gesture =
 	| { readonly kind: "press" | "select"; readonly x: number; readonly anchorMs: number }
 	| { readonly kind: "pan" | "pinch" };
@@ -86,7 +90,7 @@ export function plotGestures(axis: TrendAxis): Attachment<HTMLElement> {
 		}
 
 		function wheel(event: WheelEvent, plot: Element): void {
-			const unitPx = event.deltaMode === WheelEvent.DOM_DELTA_PIXEL ? 1 : WHEEL_LINE_PX;
+			const unitPx = wheelUnitPx(event);
 			const doublings = Math.min(0.5, Math.max(-0.5, (event.deltaY * unitPx) / WHEEL_DOUBLING_PX));
 			const isSideways = event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY);
 			if (event.ctrlKey || event.metaKey) axis.zoom(2 ** doublings, timeAt(plot, event.clientX));

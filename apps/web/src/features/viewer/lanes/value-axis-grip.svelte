@@ -1,4 +1,6 @@
 <script lang="ts">
+import { wheelUnitPx } from "./plot-gestures.ts";
+
 /**
  * Scales a value axis by a drag or the wheel. `factor` is the change so far, which `commit` applies when the gesture ends.
  * A finger scrolls the page instead. The lane's menu and the arrow keys set the same scale.
@@ -7,7 +9,6 @@ let { factor = $bindable(), commit }: { factor: number; commit: (factor: number)
 
 /** The span doubles over this distance of a drag, and over four times as much of the wheel. */
 const DOUBLING_PX = 60;
-const WHEEL_LINE_PX = 16;
 
 /** The wheel's gesture ends after this pause, in ms. */
 const REST_MS = 300;
@@ -36,8 +37,7 @@ function onpointermove({ clientY }: PointerEvent): void {
 
 function onwheel(event: WheelEvent): void {
 	event.preventDefault();
-	const unitPx = event.deltaMode === WheelEvent.DOM_DELTA_PIXEL ? 1 : WHEEL_LINE_PX;
-	factor *= 2 ** ((event.deltaY * unitPx) / (4 * DOUBLING_PX));
+	factor *= 2 ** ((event.deltaY * wheelUnitPx(event)) / (4 * DOUBLING_PX));
 	clearTimeout(timer);
 	timer = setTimeout(finish, REST_MS);
 }
