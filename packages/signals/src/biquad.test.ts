@@ -23,11 +23,12 @@ describe("Biquad", () => {
 		},
 	);
 
-	it("filters a block with two filters as it would sample by sample", () => {
+	it("filters a block with two filters as it would with one after the other", () => {
 		const pair = () => [Biquad.highPass(360, 1), Biquad.of([1, 1, 0], [3, -1, 0])] as const;
 		const samples = Float64Array.from({ length: 50 }, (_, index) => (index * 37) % 23);
 		const [first, second] = pair();
-		const expected = samples.map((x) => second.push(first.push(x)));
+		const expected = samples.slice();
+		for (const filter of [first, second]) filter.filter(expected, 50);
 		const [blockFirst, blockSecond] = pair();
 		blockFirst.filterWith(blockSecond, samples, 20);
 		blockFirst.filterWith(blockSecond, samples.subarray(20), 30);
