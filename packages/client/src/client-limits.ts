@@ -26,7 +26,7 @@ export const CLIENT_LIMITS = {
 	closeTimeoutMs: 1_000,
 	/** Maximum number of pushes per channel that are waiting for a join or a reply. */
 	pendingPushes: 1_000,
-	/** Maximum number of unsent measurements buffered per sensor. The oldest are dropped first. */
+	/** Maximum number of unsent measurements buffered per sensor. A `SensorStream` keeps 16 times as many plain numbers. */
 	offlineMeasurements: LIMITS.offlineMeasurements,
 	/** Maximum number of measurements per frame. */
 	batchMeasurements: 1_000,

@@ -17,9 +17,9 @@ describe("MeasurementBuffer", () => {
 						if (step === "add") {
 							const full = model.length === limit;
 							model = [...model, next].slice(-limit);
-							expect(buffer.add({ attribute_id: "a", payload: next++, timestamp: 0 })).toBe(full);
+							expect(buffer.add({ attribute_id: "a", payload: [], timestamp: next++ })).toBe(Number(full));
 						} else {
-							expect(buffer.take(step).map((one) => one.payload)).toEqual(model.slice(0, step));
+							expect(buffer.take(step).map((one) => one.timestamp)).toEqual(model.slice(0, step));
 							model = model.slice(step);
 						}
 						expect(buffer.size).toBe(model.length);
@@ -27,5 +27,12 @@ describe("MeasurementBuffer", () => {
 				},
 			),
 		);
+	});
+
+	it("keeps 16 numbers in the place of one other value", () => {
+		const buffer = new MeasurementBuffer(2);
+		const add = (payload) => buffer.add({ attribute_id: "a", payload, timestamp: 0 });
+		expect(Array.from({ length: 33 }, add.bind(null, 1)).indexOf(1)).toBe(32);
+		expect([add({ x: 1 }), buffer.size]).toEqual([16, 17]);
 	});
 });

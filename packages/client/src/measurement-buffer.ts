@@ -1,41 +1,45 @@
 import type { Measurement } from "@sensocto/protocol";
+import { Fifo } from "./durable/fifo.ts";
 
-/** Minimum number of dropped leading entries before the array is compacted. */
-const COMPACT_AT = 1_024;
+/** This many plain numbers count as one measurement, because they are small and a waveform has many of them. */
+const NUMBERS_PER_MEASUREMENT = 16;
 
 /** A bounded FIFO buffer of measurements that drops the oldest when it is full. */
 export class MeasurementBuffer {
-	readonly #limit: number;
-	#items: Measurement[] = [];
-	#head = 0;
+	readonly #maxWeight: number;
+	readonly #items = new Fifo<Measurement>();
+	#weight = 0;
 
+	/** @param limit Maximum number of measurements; see {@link NUMBERS_PER_MEASUREMENT}. */
 	constructor(limit: number) {
-		this.#limit = limit;
+		this.#maxWeight = limit * NUMBERS_PER_MEASUREMENT;
 	}
 
 	get size(): number {
-		return this.#items.length - this.#head;
+		return this.#items.size;
 	}
 
-	/** Adds a measurement. Returns true if the oldest was dropped to make room. */
-	add(measurement: Measurement): boolean {
+	/** Adds a measurement. Returns how many of the oldest were dropped to make room. */
+	add(measurement: Measurement): number {
 		this.#items.push(measurement);
-		if (this.size <= this.#limit) return false;
-		this.#head += 1;
-		if (this.#head >= COMPACT_AT) this.#compact();
-		return true;
+		this.#weight += weightOf(measurement);
+		let dropped = 0;
+		for (; this.#weight > this.#maxWeight; dropped++) this.#shift();
+		return dropped;
 	}
 
 	/** Removes and returns up to `count` measurements, oldest first. */
 	take(count: number): Measurement[] {
-		const taken = this.#items.slice(this.#head, this.#head + count);
-		this.#head += taken.length;
-		this.#compact();
-		return taken;
+		return Array.from({ length: Math.min(count, this.size) }, () => this.#shift());
 	}
 
-	#compact(): void {
-		this.#items = this.#items.slice(this.#head);
-		this.#head = 0;
+	#shift(): Measurement {
+		const oldest = this.#items.shift()!;
+		this.#weight -= weightOf(oldest);
+		return oldest;
 	}
+}
+
+function weightOf({ payload }: Measurement): number {
+	return typeof payload === "number" ? 1 : NUMBERS_PER_MEASUREMENT;
 }

@@ -175,14 +175,14 @@ describe("SensorStream", () => {
 				ttl_ms: 9_000,
 				attributes: { ecg: { max_age_ms: 5_000, keep: "latest" } },
 			});
-			record("ecg", 10_007);
+			record("ecg", 160_007);
 			await clock.advance(5_000);
 			record("ecg", 2);
-			expect([stream.sentSamples, stream.pendingSamples]).toEqual([0, 10_000]);
+			expect([stream.sentSamples, stream.pendingSamples]).toEqual([0, 160_000]);
 			if (end === "resume") configure("none");
 			if (end === "expiry") await clock.advance(4_000);
 			if (end === "close") await stream.close();
-			expect([stream.sentSamples, stream.droppedSamples]).toEqual([10_000, 9]);
+			expect([stream.sentSamples, stream.droppedSamples]).toEqual([160_000, 9]);
 			expect(network.socket.sent("samples_dropped").map((frame) => frame[4])).toEqual([
 				{ count: 7 },
 				{ count: 2 },
@@ -223,17 +223,17 @@ describe("SensorStream", () => {
 		expect(batches()).toEqual([30]);
 	});
 
-	it("buffers the latest 10 000 samples while offline and sends them in frames of limited size", async () => {
+	it("buffers the latest 160 000 numbers while offline and sends them in frames of limited size", async () => {
 		const { batches, clock, network, record, stream } = await opened();
 		network.accepts = false;
 		network.socket.drop(1006);
-		record("ecg", CLIENT_LIMITS.offlineMeasurements + 7);
-		expect([stream.pendingSamples, stream.droppedSamples]).toEqual([CLIENT_LIMITS.offlineMeasurements, 7]);
+		record("ecg", 160_000 + 7);
+		expect([stream.pendingSamples, stream.droppedSamples]).toEqual([160_000, 7]);
 		network.accepts = true;
 		await clock.advance(100);
 		network.socket.accept();
 		await clock.advance(0);
-		expect(batches()).toEqual(Array(10).fill(CLIENT_LIMITS.batchMeasurements));
+		expect(batches()).toEqual(Array(160).fill(CLIENT_LIMITS.batchMeasurements));
 		const first = network.socket.sent("measurements_batch")[0]?.[4] as { payload: number }[];
 		expect(first[0]?.payload).toBe(7);
 		expect(network.socket.sent("samples_dropped")[0]?.[4]).toEqual({ count: 7 });
@@ -349,13 +349,13 @@ describe("SensorStream", () => {
 		network.socket.bufferedAmount = CLIENT_LIMITS.bufferedBytes;
 		record("hr", 40);
 		network.socket.deliver(null, null, TOPIC, "backpressure_config", thin);
-		record("hr", CLIENT_LIMITS.offlineMeasurements - 10);
+		record("hr", 160_000 - 10);
 		network.socket.bufferedAmount = 0;
 		await clock.advance(5_000);
-		// 30 backlog samples were dropped. Of the later samples, the newest per frame remains; one frame spans two
-		// windows.
-		const frames = CLIENT_LIMITS.offlineMeasurements / CLIENT_LIMITS.batchMeasurements;
-		expect(stream.sentSamples).toBe(10 + frames + 1);
+		// 30 backlog samples were dropped. Of the later samples, the newest of each frame and window remains.
+		const frames = 160_000 / CLIENT_LIMITS.batchMeasurements;
+		const windows = 160_000 / 5_000;
+		expect(stream.sentSamples).toBe(10 + frames + windows - 1);
 	});
 
 	it("sends an attribute with max_age_ms 0 immediately and omits unwanted samples", async () => {

@@ -23,8 +23,8 @@ const SEND_TIME_MS = 10_000;
  * 2. While the server's config is `paused`, samples are held until it resumes. If the server wants only some samples of
  *    an attribute (`keep`), only those are sent. Events (samples with an `event`, and samples of attributes with a
  *    `max_age_ms` of 0) are exempt from the pause and are sent immediately.
- * 3. While offline or paused, the latest 10 000 samples are buffered. Older ones are dropped, counted and reported
- *    to the server.
+ * 3. While offline or paused, the latest 160 000 numbers or 10 000 other samples are buffered. Older ones are dropped,
+ *    counted and reported to the server.
  * 4. An invalid sample does not affect other samples. It is counted and reported like a sample rejected by the
  *    server.
  * 5. Plain numbers are sent as columns if the reply to the latest join indicates that the server supports them.
@@ -139,7 +139,8 @@ export class SensorStream {
 		const measurement = createMeasurement(attributeId, payload, timestampMs, event);
 		if (measurement instanceof SensoctoError) return this.#refused(measurement, 1);
 		if (this.config.paused && !isEvent) {
-			if (this.#held.add(measurement)) this.#drop(1);
+			const dropped = this.#held.add(measurement);
+			if (dropped > 0) this.#drop(dropped);
 			return;
 		}
 		this.#enqueue(measurement);
@@ -216,9 +217,10 @@ export class SensorStream {
 	}
 
 	#enqueue(measurement: Measurement): void {
-		if (!this.#buffer.add(measurement)) return;
-		this.#drop(1);
-		this.#unfiltered = Math.max(0, this.#unfiltered - 1);
+		const dropped = this.#buffer.add(measurement);
+		if (dropped === 0) return;
+		this.#drop(dropped);
+		this.#unfiltered = Math.max(0, this.#unfiltered - dropped);
 	}
 
 	#drop(samples: number): void {

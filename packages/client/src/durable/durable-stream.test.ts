@@ -46,6 +46,15 @@ it.each([40, 200, 10_000])(
 	},
 );
 
+it.each([
+	["without a storage", {}, 0],
+	["with a storage", { storage: { load: () => undefined, save: () => {} } }, 20_000],
+])("keeps a backlog %s by default", async (_, options, lost) => {
+	const world = await DurableWorld.open(options);
+	world.record("ecg", 30_000);
+	expect([world.stream.pendingSamples, world.stream.lostSamples]).toEqual([30_000 - lost, lost]);
+});
+
 describe("DurableStream: rejections", () => {
 	it("reports a rejected sensor and a server without session support", async () => {
 		const refused = new DurableWorld();

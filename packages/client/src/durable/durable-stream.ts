@@ -19,7 +19,10 @@ import { randomSession } from "./random-session.ts";
 export interface DurableOptions extends SendTimeOptions {
 	/** Session name; random by default. The name in a saved state takes precedence. */
 	session?: string;
-	/** Maximum number of unacknowledged samples to buffer; 10 000 by default. */
+	/**
+	 * Maximum number of unacknowledged samples to buffer. By default, the stream keeps all that fit into 16 MiB. With a
+	 * `storage`, the default is 10 000, because each save writes the whole buffer.
+	 */
 	bufferSamples?: number;
 	/** Persists unacknowledged samples across device restarts. */
 	storage?: DurableStorage;
@@ -30,7 +33,7 @@ export interface DurableOptions extends SendTimeOptions {
  *
  * 1. Every recorded sample is buffered until the server confirms that it is durably stored. After a lost connection
  *    it is resent, but stored only once. The samples of an attribute are stored in recording order.
- * 2. The buffer is limited to 10 000 samples (`bufferSamples`) and 16 MiB. On overflow, the oldest waveform samples
+ * 2. The buffer is limited to 16 MiB, and to `bufferSamples`. On overflow, the oldest waveform samples
  *    are dropped first, then the oldest other values, and events last. `lostSamples` counts them and `onLost` reports
  *    them.
  * 3. After an outage, the backlog is sent immediately in full batches, as fast as the server stores them. Each batch
@@ -62,8 +65,10 @@ export class DurableStream {
 		this.#configs = new Listeners(report);
 		this.#lost = new Listeners(report);
 		this.#problems = new Listeners(report);
-		const bufferSamples = options.bufferSamples ?? CLIENT_LIMITS.offlineMeasurements;
-		this.#pacing = new BatchPacing(socket, identity, bufferSamples, () => this.flush());
+		const pacedSamples = options.bufferSamples ?? CLIENT_LIMITS.offlineMeasurements;
+		const isLimited = options.bufferSamples !== undefined || options.storage !== undefined;
+		const bufferSamples = isLimited ? pacedSamples : Number.POSITIVE_INFINITY;
+		this.#pacing = new BatchPacing(socket, identity, pacedSamples, () => this.flush());
 		const params = () => ({ ...sensorJoinParams(identity), session: this.#queue.session });
 		this.#channel = socket.channel(`sensocto:sensor:${identity.sensorId}`, params);
 		this.#drops = new DropReporter(this.#channel, socket.clock);
