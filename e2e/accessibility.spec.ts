@@ -30,7 +30,7 @@ test("the lobby can be used with the keyboard alone", async ({ page }) => {
 	await tabTo(page, page.getByTestId("time-window"));
 	await page.keyboard.press("ArrowDown");
 	await expect(page.getByTestId("time-window")).toHaveValue("30000");
-	const heart = page.getByTestId("lens-heartrate");
+	const heart = page.getByTestId("lens-people");
 	await tabTo(page, heart);
 	await page.keyboard.press("Enter");
 	await expect(heart).toHaveAttribute("aria-current", "page");

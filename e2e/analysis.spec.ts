@@ -73,8 +73,8 @@ test("Compare opens with the frozen time range of the sensor's page", async ({ p
 	await platform.api("/api/sensors/cuff/data", "POST", { timestamp: at - 1_000, heartrate: 64 });
 	await page.goto(`/sensors/cuff?window=240000&at=${at}`);
 	await openLaneMenu(page, "heartrate");
-	await page.getByRole("link", { name: "Compare", exact: true }).click();
-	await expect(page.locator("h1")).toHaveText("Compare");
+	await page.getByRole("link", { name: "Compare with other sensors" }).click();
+	await expect(page.locator("h1")).toHaveText("Signal viewer");
 	await expect(page.getByTestId("trend")).toBeVisible();
 	await expect(page).toHaveURL(new RegExp(`/compare.*window=240000&at=${at}`));
 });

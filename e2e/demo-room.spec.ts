@@ -54,7 +54,7 @@ test("one click on Home enters the demo room, whose earlier sessions have report
 	await expect(outcome).toContainText(/Coherence: High.*usual range/s);
 	await expect(page.getByText("simulated", { exact: true })).toBeVisible();
 
-	await page.goto("/");
+	await page.goto("/?view=next");
 	await page.getByRole("button", { name: "Enter the demo room" }).click();
 	await expect(page.getByTestId("pacer-stage")).toHaveText(/Breathe (in|out)/);
 	await expect(page.getByTestId("stage")).toContainText(/Simulated 1.*Simulated 6/s);

@@ -15,9 +15,6 @@ test("every page of an empty server suggests a next step", async ({ page }) => {
 	}
 	await expect(page.getByRole("region", { name: "Example code" })).toContainText(new URL(page.url()).origin);
 
-	await page.goto("/?view=live");
-	await expect(page.getByTestId("first-steps")).toContainText("Connect your own device");
-
 	await page.goto("/sensors/nobody:1");
 	await expect(page.getByRole("heading", { name: "Sensor not found" })).toBeVisible();
 	await expect(page.locator("main code")).toHaveText("nobody:1");

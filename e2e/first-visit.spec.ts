@@ -4,12 +4,17 @@ import { expect, test } from "./fixtures/test.ts";
 
 test.use({ settings: { ...DEMO, DEMO_ROOM: "true" }, viewport: { width: 1280, height: 700 } });
 
+async function startTour(page) {
+	await page.goto("/");
+	await page.getByRole("button", { name: "Take a tour" }).click();
+}
+
 test("Home opens on a live ECG, unless the user has a plan or has chosen the other view", async ({
 	page,
 	platform,
 }) => {
 	await page.goto("/");
-	await expect(page.getByRole("button", { name: "Enter the demo room" })).toBeVisible();
+	await expect(page.getByText("Sensocto shows signals from any device")).toBeVisible();
 	const ecg = tileOf(page, "demo-mitdb-208");
 	await expect(ecg).toHaveAttribute("data-state", "live");
 	await expect(page.getByTestId("nav-lobby")).toBeVisible();
@@ -30,7 +35,7 @@ test("Home opens on a live ECG, unless the user has a plan or has chosen the oth
 });
 
 test("an admin crashes a worker and sees its restart beside a live signal", async ({ page }) => {
-	await page.goto("/");
+	await startTour(page);
 	await page.getByRole("link", { name: "See how the server works" }).click();
 	await page.getByRole("button", { name: "Crash this worker" }).click();
 	await page.getByRole("button", { name: "Crash it now" }).click();
@@ -51,7 +56,7 @@ test("the samples of Watch and 3D take the room's main area", async ({ page }) =
 		["Watch together", page.locator("video")],
 		["3D scene", page.locator('[data-loaded="true"]')],
 	] as const) {
-		await page.goto("/");
+		await startTour(page);
 		await page.getByRole("link", { name: link }).click();
 		await page.getByRole("button", { name: "Try a sample" }).click();
 		await expect
@@ -95,12 +100,12 @@ test("the search finds the design's systems and the manual's pages", async ({ pa
 
 test("Home leads to a recording with its phases, and to a call", async ({ page }) => {
 	test.slow();
-	await page.goto("/");
-	const link = page.getByRole("link", { name: "Open a recording" });
+	await startTour(page);
+	const link = page.getByRole("link", { name: "Open the signal viewer" });
 	await expect(link).toHaveAttribute("href", /compare/, { timeout: 90_000 });
 	await link.click();
 	await expect(page.getByText("Paced breathing").first()).toBeVisible();
-	await page.goto("/");
+	await startTour(page);
 	await page.getByRole("link", { name: "Start a call" }).click();
 	await page.getByTestId("send").click();
 	await expect(page.getByRole("button", { name: /camera/i }).first()).toBeVisible();

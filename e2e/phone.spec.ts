@@ -90,12 +90,12 @@ test("at 200 % zoom, the bars hide when scrolling down and return when scrolling
 
 test("a phone shows the current view's chip in full, and the other chips under More", async ({ page }) => {
 	await page.setViewportSize({ width: 390, height: 800 });
-	await openSettled(page, "/lobby/battery");
-	await expect(page.getByTestId("lens-battery")).toBeInViewport({ ratio: 1 });
-	const others = page.getByTestId("lens-environment");
+	await openSettled(page, "/lobby/location");
+	await expect(page.getByTestId("lens-location")).toBeInViewport({ ratio: 1 });
+	const others = page.getByTestId("lens-favorites");
 	await expect(others).not.toBeInViewport();
 	await page.getByRole("button", { name: "More", expanded: false }).click();
 	await expect(others).toBeInViewport({ ratio: 1 });
 	await others.click();
-	await expect(page.getByRole("heading", { level: 1 })).toHaveText("Environment");
+	await expect(page.getByRole("heading", { level: 1 })).toHaveText("Favourites");
 });

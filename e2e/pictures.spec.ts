@@ -12,9 +12,12 @@ for (const [width, colorScheme] of [
 		await openSettled(page, "/playground");
 		const links = page.getByRole("navigation", { name: "Views" }).getByRole("link");
 		await expect(links.filter({ hasText: "Graph" })).toBeVisible();
-		for (const href of await links.evaluateAll((all) =>
-			all.map((link) => (link as HTMLAnchorElement).href),
-		)) {
+		const views = await links.evaluateAll((all) => all.map((link) => (link as HTMLAnchorElement).href));
+		const filters = await page
+			.getByTestId("lens-filter")
+			.locator("option:not(:first-child)")
+			.evaluateAll((all) => all.map((option) => new URL(`?lens=${option.value}`, location.href).href));
+		for (const href of [...views, ...filters]) {
 			await openSettled(page, href);
 			const view = page.getByTestId("playground");
 			await expect(view.locator("section").first()).toBeVisible();

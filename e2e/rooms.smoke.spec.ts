@@ -174,7 +174,7 @@ test("the lobby shows people and shared content in a panel that is collapsed by 
 	});
 	await phone.getByRole("button", { name: "Watch" }).click();
 	await expect(phone.getByText("Short silence").first()).toBeVisible();
-	await page.getByTestId("lens-heartrate").click();
+	await page.getByTestId("lens-filter").selectOption("heartrate");
 	await expect(page.getByTestId("person-here").first()).toBeVisible();
 	await page.getByTestId("together").click();
 	await expect(page.getByTestId("person-here")).toHaveCount(0);

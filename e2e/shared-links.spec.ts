@@ -18,7 +18,7 @@ test("a copied link restores the frozen time, the window and the search", async 
 	await page.getByTestId("time-window").selectOption({ label: "30 s" });
 	await page.getByTestId("time-freeze").click();
 	await expect(page).toHaveURL(/at=\d{13}/);
-	await page.getByTestId("lens-environment").click();
+	await page.getByTestId("lens-filter").selectOption("environment");
 	await expect(page).toHaveURL(/\/lobby\/environment\?.*at=\d{13}/);
 	const address = page.url();
 
@@ -49,7 +49,7 @@ test("a link to a past time fills the tiles from history and offers a comparison
 	await expect(tileOf(page, "long-ago")).toContainText("12.5");
 	await expect.poll(async () => (await readPlots(page)).get("long-ago")?.points).toBeGreaterThan(55);
 	await page.getByTestId("long-past").getByRole("link").click();
-	await expect(page.locator("h1")).toHaveText("Compare");
+	await expect(page.locator("h1")).toHaveText("Signal viewer");
 	await expect(page).toHaveURL(new RegExp(`at=${at}`));
 	await expect(page.getByTestId("trend")).toHaveAccessibleName(/long-ago/);
 });

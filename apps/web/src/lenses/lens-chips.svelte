@@ -1,4 +1,5 @@
 <script lang="ts">
+import { router } from "../stores/navigation/router.svelte.ts";
 import { word } from "../text/word.ts";
 import type { EntriesByLens } from "./lens-entries.ts";
 import { LENSES } from "./registry.ts";
@@ -15,15 +16,16 @@ const ROW_PX = 44;
 
 const { byLens, current, hrefOf }: Props = $props();
 
-const chips = $derived([
-	{ id: "", label: "All", count: byLens.get("")?.length ?? 0, isUncounted: undefined },
-	...LENSES.map((lens) => ({
-		id: lens.id,
-		label: lens.label,
-		count: byLens.get(lens.id)?.length ?? 0,
-		isUncounted: lens.isUncounted,
-	})).filter((chip) => chip.count > 0 || chip.id === current),
-]);
+const offered = $derived(
+	LENSES.map((lens) => ({ ...lens, count: byLens.get(lens.id)?.length ?? 0 })).filter(
+		({ count, id }) => count > 0 || id === current,
+	),
+);
+/** A view has a layout of its own. Any other lens only filters the tiles by their signal. */
+const chips = $derived([{ id: "", label: "Tiles" }, ...offered.filter(({ layout }) => layout === "own")]);
+const filters = $derived(offered.filter(({ layout }) => layout !== "own"));
+const filter = $derived(filters.find(({ id }) => id === current));
+const view = $derived(filter === undefined ? current : "");
 let isOpen = $state(false);
 let list = $state<HTMLElement>();
 let width = $state(0);
@@ -48,17 +50,27 @@ $effect(() => {
 			<a
 				class="chip"
 				href={hrefOf(chip.id)}
-				aria-current={chip.id === current ? "page" : undefined}
+				aria-current={chip.id === view ? "page" : undefined}
 				onclick={() => (isOpen = false)}
 				data-testid="lens-{chip.id || "all"}"
 			>
 				{word(chip.label)}
-				{#if !chip.isUncounted}
-					<span class="count text-muted">{chip.count}</span>
-				{/if}
 			</a>
 		{/each}
 	</nav>
+	{#if view === "" && filters.length > 0}
+		<select
+			class="select select-sm w-auto max-w-36 flex-none rounded-full"
+			aria-label="Filter by signal"
+			data-testid="lens-filter"
+			bind:value={() => filter?.id ?? "", (id) => router.navigate(hrefOf(id))}
+		>
+			<option value="">All signals</option>
+			{#each filters as { count, id, label } (id)}
+				<option value={id}>{`${word(label)} (${count})`}</option>
+			{/each}
+		</select>
+	{/if}
 	{#if hasMore}
 		<button type="button" class="chip more hidden" aria-expanded={isOpen} onclick={() => (isOpen = !isOpen)}>
 			{isOpen ? "Fewer" : "More"}
@@ -67,10 +79,6 @@ $effect(() => {
 </div>
 
 <style>
-.chip[aria-current] .count {
-	color: inherit;
-}
-
 @media (max-width: 760px) {
 	.views {
 		padding: 6px 14px 0;

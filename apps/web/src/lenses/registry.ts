@@ -25,8 +25,6 @@ export interface Lens {
 	takes(type: AttributeType): boolean;
 	/** Selects the entries from all sensors, for lenses that do not select by attribute type. */
 	choose?(sensors: readonly SensorSummary[]): LensEntry[];
-	/** Whether the chip omits the entry count, because the lens itself decides which entries to show. */
-	isUncounted?: true;
 	/** `grid`: tiles; `strips`: wide strips on ECG paper; `own`: the component returned by `load`. */
 	layout: "grid" | "strips" | "own";
 	/** Height of the plots, in CSS pixels. Defaults to 120. */
@@ -60,15 +58,8 @@ function catalogueLens(
 }
 
 /** Creates a lens that shows sensors or people, regardless of attribute type. */
-function sensorLens(
-	id: string,
-	title: string,
-	empty: string,
-	choose: NonNullable<Lens["choose"]>,
-	isUncounted?: true,
-): Lens {
-	const more = isUncounted && { isUncounted };
-	return { id, title, label: title, takes: () => false, choose, ...more, ...ownLayout(id, empty) };
+function sensorLens(id: string, title: string, empty: string, choose: NonNullable<Lens["choose"]>): Lens {
+	return { id, title, label: title, takes: () => false, choose, ...ownLayout(id, empty) };
 }
 
 function principals(sensors: readonly SensorSummary[]): LensEntry[] {
@@ -78,7 +69,7 @@ function principals(sensors: readonly SensorSummary[]): LensEntry[] {
 	});
 }
 
-/** All lenses of the lobby and rooms, in the order of their chips. Phones show the first two. */
+/** All lenses of the lobby and rooms, in the order in which they are offered. */
 export const LENSES: readonly Lens[] = [
 	sensorLens("people", "People", "No sensor is sending heart or breathing signals.", (sensors) =>
 		peopleOf(sensors).map(({ lead }) => lead),
@@ -97,20 +88,10 @@ export const LENSES: readonly Lens[] = [
 		note: NOT_MEDICAL,
 		...ownLayout("hrv", "No sensor is sending heart rate variability."),
 	}),
-	sensorLens(
-		"graph",
-		"Graph",
-		"No sensor is sending heart or breathing signals.",
-		(sensors) => bodySignals(sensors),
-		true,
+	sensorLens("graph", "Graph", "No sensor is sending heart or breathing signals.", (sensors) =>
+		bodySignals(sensors),
 	),
-	sensorLens(
-		"favorites",
-		"Favourites",
-		"There are no sensors to add to your favourites yet.",
-		principals,
-		true,
-	),
+	sensorLens("favorites", "Favourites", "There are no sensors to add to your favourites yet.", principals),
 	catalogueLens("spo2", "Blood oxygen", "SpO₂", { note: NOT_MEDICAL }),
 	catalogueLens("motion", "Motion", "Motion", { aliases: ["imu"] }),
 	catalogueLens("skeleton", "Body pose", "Pose", { aliases: ["pose"], plotHeight: 220 }),

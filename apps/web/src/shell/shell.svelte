@@ -2,7 +2,6 @@
 import { untrack } from "svelte";
 import AlarmNotices from "../features/alerts/thresholds/alarm-notices.svelte";
 import PrivacyNotices from "../features/privacy/privacy-notices.svelte";
-import { noteSensorSeen } from "../routes/home/first-steps.svelte.ts";
 import { pageCode } from "../routes/page-code.svelte.ts";
 import { person } from "../stores/account/me.svelte.ts";
 import { myRooms } from "../stores/account/my-rooms.svelte.ts";
@@ -31,9 +30,6 @@ import SideNav from "./side-nav.svelte";
 const match = $derived(router.match);
 const page = $derived(match?.page);
 const userId = $derived(person.me?.id);
-$effect(() => {
-	if (page === "sensor") noteSensorSeen();
-});
 const isSensorTool = $derived(SENSOR_TOOLS.some((entry) => isCurrent(entry, page)));
 $effect(() => {
 	// A group that the user has collapsed stays collapsed.

@@ -13,7 +13,7 @@ const BUILT_IN: ReadonlySet<string> = new Set([
 	"This machine",
 	"Imported files",
 	"Replay",
-	"Recordings",
+	"Phone in the hand",
 	"Breathing circle",
 	"Outdoors",
 	"Walker",

@@ -215,7 +215,7 @@ function readout(deviceTime: number): string {
 						height={plotHeight}
 						name={subject.sensor.sensor_name}
 					/>
-				{:else if detailed && providesAttitude(subject.type)}
+				{:else if (detailed || subject.type.type === "quaternion") && providesAttitude(subject.type)}
 					<AttitudeView
 						{buffer}
 						{token}

@@ -61,6 +61,10 @@ const secondaryText = $derived.by(() => {
 	const value = typeof payload === "number" ? payload : Number.NaN;
 	return sampleText(catalogued(secondary), () => value, secondary.unit);
 });
+/** The four numbers of a quaternion mean nothing to a reader, so its tile only draws the device. */
+const hasReadableValue = $derived(
+	subject.type.type !== "quaternion" && (subject.type.shape !== "structured" || subject.isSlow),
+);
 const headline = $derived(showsHeartRate ? (secondaryText ?? { text: "—", unit: "" }) : facts.value);
 </script>
 
@@ -74,7 +78,7 @@ const headline = $derived(showsHeartRate ? (secondaryText ?? { text: "—", unit
 			{sensor.connector_name === sensor.sensor_name ? label : `${sensor.connector_name} · ${label}`}
 		</small>
 	</div>
-	{#if subject.type.shape !== "structured" || subject.isSlow}
+	{#if hasReadableValue}
 		<div class="value" class:many={shownFields(subject.type).length > 1} data-testid="tile-value">
 			<b class:unknown={headline.text === "—"}>{headline.text}</b
 			><small class="ml-0.75 text-caption">{headline.unit}</small>

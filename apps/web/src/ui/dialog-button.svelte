@@ -1,5 +1,6 @@
 <script lang="ts">
 import type { Component, Snippet } from "svelte";
+import { on } from "svelte/events";
 
 interface Props {
 	/** Accessible name of the button. */
@@ -26,11 +27,21 @@ let {
 	children,
 }: Props = $props();
 
+let button = $state<HTMLButtonElement>();
 let dialog = $state<HTMLDialogElement>();
 
 $effect(() => {
-	if (isOpen) dialog?.showModal();
+	if (!isOpen || dialog === undefined) return;
+	const { right, top } = button!.getBoundingClientRect();
+	dialog.style.setProperty("--button-right", `${right}px`);
+	dialog.style.setProperty("--button-top", `${top}px`);
+	dialog.showModal();
 });
+
+/** A menu closes on a click outside it. A form does not, because its input would be lost. */
+function closeMenu({ target }: Event): void {
+	if (target === dialog && dialog.querySelector(".side-menu") !== null) close();
+}
 
 function close(): void {
 	dialog?.close();
@@ -44,6 +55,7 @@ function closed({ currentTarget }: Event): void {
 </script>
 
 <button
+	bind:this={button}
 	type="button"
 	class={[buttonClass, text === "" && "btn-ghost"]}
 	aria-label={label}
@@ -54,7 +66,13 @@ function closed({ currentTarget }: Event): void {
 	<span>{text}</span>
 </button>
 {#if isOpen}
-	<dialog class="modal" bind:this={dialog} aria-label={label} onclose={closed}>
+	<dialog
+		class="modal"
+		bind:this={dialog}
+		aria-label={label}
+		onclose={closed}
+		{@attach (element) => on(element, "click", closeMenu)}
+	>
 		<div class="modal-box box grid gap-4 bg-surface-1 border border-line text-left">
 			{@render children(close)}
 		</div>
@@ -67,6 +85,31 @@ function closed({ currentTarget }: Event): void {
 	max-width: 1280px;
 	max-height: calc(100dvh - 16px);
 	scroll-padding-bottom: 140px;
+}
+
+/* A menu lies to the left of its button, and leaves the rest of the page undimmed. */
+.modal:has(:global(.side-menu)) {
+	display: flex;
+	flex-direction: column;
+	align-items: start;
+	padding: 8px 8px 8px max(8px, var(--button-right) - 300px);
+	background: none;
+	transition: none;
+}
+
+/* This space shrinks if the menu would not fit below the button's top. */
+.modal:has(:global(.side-menu))::before {
+	content: "";
+	flex: 0 1 calc(var(--button-top) - 8px);
+}
+
+.box:has(:global(.side-menu)) {
+	flex: none;
+	gap: 8px;
+	width: 300px;
+	max-height: calc(100dvh - 16px);
+	padding: 12px;
+	transition: none;
 }
 
 .box :global(form) {
@@ -105,6 +148,17 @@ function closed({ currentTarget }: Event): void {
 }
 
 @media (max-width: 760px) {
+	.modal:has(:global(.side-menu)) {
+		justify-content: end;
+		padding-left: 8px;
+	}
+
+	.box:has(:global(.side-menu)) {
+		width: 100%;
+		max-width: none;
+		max-height: 60dvh;
+	}
+
 	/* Show only the icon where space is tight. */
 	.btn-sm span {
 		display: none;

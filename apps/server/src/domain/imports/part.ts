@@ -71,7 +71,7 @@ export function importsPart(
 			resources: {
 				imports: { title: "Imports", about: "Files imported into the history", label: "id" },
 				imported_recordings: {
-					title: "Imported recordings",
+					title: "Imported files",
 					about: "Fingerprints used to detect duplicate imports",
 					label: "fingerprint",
 				},

@@ -18,7 +18,7 @@ const { axis, timeline, view } = viewer;
 let isAdding = $state(false);
 
 const sensors = $derived(view.sensors);
-const title = $derived(sensors.map(({ sensor_name }) => sensor_name).join(", ") || "Compare");
+const title = $derived(sensors.map(({ sensor_name }) => sensor_name).join(", ") || "Signal viewer");
 /** Aligned recordings have no time range in common. */
 const isAligned = $derived(timeline.mode === "aligned");
 </script>
@@ -27,7 +27,7 @@ const isAligned = $derived(timeline.mode === "aligned");
 	<WallHeader {title} />
 {:else}
 	<PageHeader
-		title="Compare"
+		title="Signal viewer"
 		sub={sensors.length > 1 ? counted(view.signals.size, "signal") : sensors[0]?.sensor_name}
 		back={{ href: "/sensors", label: "All sensors" }}
 	>

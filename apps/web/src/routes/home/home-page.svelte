@@ -109,6 +109,9 @@ $effect(() => {
 		{/if}
 		<RunningSessions />
 		{#if view === "live"}
+			<p class="text-md text-soft">
+				Sensocto shows signals from any device live, stores them, and shares them with your group.
+			</p>
 			{#if person.isOperator}
 				<OnDemand load={() => import("./next-steps.svelte")}>
 					{#snippet children(

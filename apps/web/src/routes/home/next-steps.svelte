@@ -1,8 +1,5 @@
 <script lang="ts">
-import ChartLine from "@lucide/svelte/icons/chart-line";
-import Cpu from "@lucide/svelte/icons/cpu";
-import DoorOpen from "@lucide/svelte/icons/door-open";
-import Network from "@lucide/svelte/icons/network";
+import ChevronDown from "@lucide/svelte/icons/chevron-down";
 import type { RoomView } from "@sensocto/protocol";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { DEMO_SENSOR_ID } from "../../api/demo-names.ts";
@@ -23,42 +20,46 @@ const SIGNALS = ["respiration", "heartrate", "rr"].map((attributeId) => ({
 /** The lanes show the values at the right edge, which must therefore lie before the last beat. */
 const END_MARGIN_MS = 2_000;
 
+let isOpen = $state(false);
+
 const attempt = new Attempt();
 const demo = new DemoHistory();
 /** The demo's last session, whose phases the viewer shows as events. */
-const recordingHref = $derived.by(() => {
+const viewerHref = $derived.by(() => {
 	const { last } = demo;
-	if (!last?.to) return "/recordings";
+	if (!last?.to) return undefined;
 	const endMs = Date.parse(last.to) - END_MARGIN_MS;
 	return `${compareHref(SIGNALS)}&window=${endMs - Date.parse(last.from)}&at=${endMs}`;
 });
 </script>
 
-<nav aria-label="Next steps">
-	<div
-		class="flex flex-wrap gap-2 *:h-auto *:flex-1 *:basis-36 *:touch-target *:px-2.5 *:py-1 *:text-left [&_svg]:flex-none [&_svg]:text-link"
-	>
-		<a class="btn" href="/sensors?connect"><Cpu size={18} /><span>Connect a device</span></a>
-		<a class="btn" href={recordingHref}><ChartLine size={18} /><span>Open a recording</span></a>
-		{#if demoRoom}
-			<button type="button" class="btn" onclick={() => attempt.run(() => enterDemoRoom(demoRoom))}>
-				<DoorOpen size={18} /><span>Enter the demo room</span>
-			</button>
-		{/if}
-		<a class="btn" href="/admin/dashboard"><Network size={18} /><span>See how the server works</span></a>
-	</div>
-	{#if demoRoom}
-		<p class="cluster -mb-2 gap-x-4 *:touch-target *:content-center">
-			{#if demoRoom.media_playback_enabled}
-				<a class="text-link" href="{roomHref(demoRoom.id)}?panel=media">Watch together</a>
+<nav class="cluster gap-2" aria-label="Next steps">
+	<a class="btn" href="/sensors?connect">Connect a device</a>
+	<button type="button" class="btn btn-ghost" aria-expanded={isOpen} onclick={() => (isOpen = !isOpen)}>
+		<span>Take a tour</span>
+		<ChevronDown size={16} class={[isOpen && "rotate-180"]} aria-hidden="true" />
+	</button>
+	{#if isOpen}
+		<div class="cluster basis-full gap-x-5 *:touch-target *:content-center">
+			{#if demoRoom}
+				<button type="button" class="text-link" onclick={() => attempt.run(() => enterDemoRoom(demoRoom))}>
+					Enter the demo room
+				</button>
+				{#if demoRoom.media_playback_enabled}
+					<a class="text-link" href="{roomHref(demoRoom.id)}?panel=media">Watch together</a>
+				{/if}
+				{#if demoRoom.object_3d_enabled}
+					<a class="text-link" href="{roomHref(demoRoom.id)}?panel=object3d">3D scene</a>
+				{/if}
+				{#if demoRoom.calls_enabled}
+					<a class="text-link" href={screenHref(demoRoom.id)}>Start a call</a>
+				{/if}
 			{/if}
-			{#if demoRoom.object_3d_enabled}
-				<a class="text-link" href="{roomHref(demoRoom.id)}?panel=object3d">3D scene</a>
+			{#if viewerHref}
+				<a class="text-link" href={viewerHref}>Open the signal viewer</a>
 			{/if}
-			{#if demoRoom.calls_enabled}
-				<a class="text-link" href={screenHref(demoRoom.id)}>Start a call</a>
-			{/if}
-		</p>
+			<a class="text-link" href="/admin/dashboard">See how the server works</a>
+		</div>
 	{/if}
-	<Problem message={attempt.problem} />
+	<Problem message={attempt.problem} class="basis-full" />
 </nav>

@@ -11,7 +11,6 @@ import Loading from "../../ui/loading.svelte";
 import NoSensors from "../lobby/no-sensors.svelte";
 import AtAGlance from "./at-a-glance.svelte";
 import ConcernList from "./concern-list.svelte";
-import FirstSteps from "./first-steps.svelte";
 import MyRooms from "./my-rooms.svelte";
 import { previewEntries } from "./preview-entries.ts";
 import UnusualList from "./unusual-list.svelte";
@@ -31,7 +30,7 @@ const entries = $derived(
 	<ConcernList />
 	<NoSensors />
 	<div class="grid gap-5.5 w-full max-w-141 mx-auto my-0">
-		<ShareCard /><MyRooms /><FirstSteps {sensors} />
+		<ShareCard /><MyRooms />
 	</div>
 {:else}
 	<div class="home">
@@ -66,7 +65,6 @@ const entries = $derived(
 			<UnusualList {sensors} />
 			<ShareCard />
 			<MyRooms />
-			<FirstSteps {sensors} />
 		</div>
 	</div>
 {/if}

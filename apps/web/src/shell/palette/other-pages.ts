@@ -32,7 +32,7 @@ export const OTHER_PAGES: Readonly<Record<Exclude<PageName, PublicPage | InNavig
 		"mobile-link": { href: "/mobile/link", title: "Connect a phone", detail: "page" },
 		board: { href: "/board", title: "Connect a board", detail: "Arduino, USB, Bluetooth" },
 		messages: { href: "/messages", title: "Unrecognised messages", detail: "map MQTT topics to signals" },
-		compare: { href: "/compare", title: "Compare", detail: "signals side by side" },
+		compare: { href: "/compare", title: "Signal viewer", detail: "compare signals side by side" },
 		formula: { href: "/formulas/new", title: "New formula", detail: "action" },
 		conditions: { href: "/conditions", title: "Results by condition", detail: "page" },
 		// This page needs a ticket, which the form on Rooms asks for.

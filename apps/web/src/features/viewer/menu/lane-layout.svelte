@@ -98,33 +98,6 @@ function setKind(name: string): void {
 	</label>
 {/snippet}
 
-<div class="grid grid-cols-2 gap-1.5 pt-4 border-t border-line *:px-1 phone:*:text-xs">
-	<button
-		type="button"
-		class="btn"
-		onclick={() => apply((all) => changed(all, key, { isTall: !lane.isTall }))}
-	>
-		{lane.isTall ? "Normal height" : "Enlarge"}
-	</button>
-	{#if viewer.view.ids.length > 1 || viewer.view.ownId === undefined}
-		<button
-			type="button"
-			class="btn"
-			data-testid="lane-hide"
-			onclick={() => apply((all) => without(all, key))}
-		>
-			Hide
-		</button>
-	{/if}
-	{@render mover(lanes[position - 1]?.signals[0], "Move up")}
-	{@render mover(lanes[position + 1]?.signals[0], "Move down")}
-	{@render mover(position > 1 ? lanes[0]?.signals[0] : undefined, "Move to the top")}
-	{#if lane.signals.length > 1}
-		<button type="button" class="btn" onclick={() => apply((all) => separated(all, key))}>
-			Move to its own lane
-		</button>
-	{/if}
-</div>
 {#if kinds.length > 0}
 	<label class="field">
 		<span class="text-caption">Show as</span>
@@ -136,39 +109,71 @@ function setKind(name: string): void {
 		</select>
 	</label>
 {/if}
-{#if candidates.length > 0}
-	<form onsubmit={overlay}>
-		<div class="flex gap-1.5 min-w-0">
-			<select class="select min-w-0" name="other" aria-label="Signal to overlay">
-				{#each candidates as other (other.key)}
-					<option value={other.key}>{other.name}</option>
-				{/each}
-			</select>
-			<button type="submit" class="btn">Overlay</button>
-		</div>
-	</form>
-{/if}
-{#if shown}
-	<form onsubmit={setScale}>
-		<div class="flex items-end gap-1.5 phone:grid phone:grid-cols-2">
-			{#if signal.kind === null}
-				{@render limit("low", "Minimum")}
-			{/if}
-			{@render limit("high", "Maximum")}
-			<button type="submit" class="btn">Set scale</button>
-		</div>
-		{#if signal.kind === null}
-			<label class="hstack gap-2 phone:touch-target">
-				<input
-					type="checkbox"
-					class="checkbox checkbox-sm"
-					name="log"
-					defaultChecked={lane.isLog}
-					onchange={(event) => event.currentTarget.form?.requestSubmit()}
-				>
-				<span>Logarithmic axis</span>
-			</label>
+<details>
+	<summary>Scale and position</summary>
+	<div class="grid gap-2">
+		{#if shown}
+			<form onsubmit={setScale}>
+				<div class="grid grid-cols-2 items-end gap-1.5">
+					{#if signal.kind === null}
+						{@render limit("low", "Minimum")}
+					{/if}
+					{@render limit("high", "Maximum")}
+					<button type="submit" class="btn">Set scale</button>
+				</div>
+				{#if signal.kind === null}
+					<label class="hstack gap-2 phone:touch-target">
+						<input
+							type="checkbox"
+							class="checkbox checkbox-sm"
+							name="log"
+							defaultChecked={lane.isLog}
+							onchange={(event) => event.currentTarget.form?.requestSubmit()}
+						>
+						<span>Logarithmic axis</span>
+					</label>
+				{/if}
+				<Problem message={problem} />
+			</form>
 		{/if}
-		<Problem message={problem} />
-	</form>
-{/if}
+		<div class="grid grid-cols-2 gap-1.5 *:px-1 *:text-xs">
+			<button
+				type="button"
+				class="btn"
+				onclick={() => apply((all) => changed(all, key, { isTall: !lane.isTall }))}
+			>
+				{lane.isTall ? "Normal height" : "Enlarge"}
+			</button>
+			{#if viewer.view.ids.length > 1 || viewer.view.ownId === undefined}
+				<button
+					type="button"
+					class="btn"
+					data-testid="lane-hide"
+					onclick={() => apply((all) => without(all, key))}
+				>
+					Hide
+				</button>
+			{/if}
+			{@render mover(lanes[position - 1]?.signals[0], "Move up")}
+			{@render mover(lanes[position + 1]?.signals[0], "Move down")}
+			{@render mover(position > 1 ? lanes[0]?.signals[0] : undefined, "Move to the top")}
+			{#if lane.signals.length > 1}
+				<button type="button" class="btn" onclick={() => apply((all) => separated(all, key))}>
+					Move to its own lane
+				</button>
+			{/if}
+		</div>
+		{#if candidates.length > 0}
+			<form onsubmit={overlay}>
+				<div class="flex gap-1.5 min-w-0">
+					<select class="select min-w-0" name="other" aria-label="Signal to overlay">
+						{#each candidates as other (other.key)}
+							<option value={other.key}>{other.name}</option>
+						{/each}
+					</select>
+					<button type="submit" class="btn">Overlay</button>
+				</div>
+			</form>
+		{/if}
+	</div>
+</details>

@@ -93,7 +93,7 @@ async function save(): Promise<void> {
 {:else if page === "settings"}
 	{@render settings?.(signal, close)}
 {:else}
-	<div class="vstack gap-1.5 wrap-anywhere">
+	<div class="vstack gap-1.5 wrap-anywhere" class:side-menu={page === "menu"}>
 		{#if signals.length > 1}
 			<select class="select" aria-label="Signal" bind:value={() => signal.key, (key) => (chosenKey = key)}>
 				{#each signals as { key, name } (key)}
@@ -134,44 +134,65 @@ async function save(): Promise<void> {
 	{:else if page === "raw" && reader}
 		<RawInspector buffer={reader.track.buffer} {type} {label} />
 	{:else}
-		<div class="grid grid-cols-2 gap-1.5 *:px-1 phone:*:text-xs">
+		<div class="grid grid-cols-2 gap-1.5 *:px-1 *:only:col-span-2">
 			{#if isFilterable(signal)}
 				{@render opener("filter", "Filter", "lane-filter")}
 			{/if}
 			{@render opener("alarm", "Alarm", "lane-alarm")}
-			{#if ["ecg", "rr", "ppg"].includes(type.type)}
-				{@render opener("hrv", "Analyse HRV", `analyse-${attributeId}`)}
-			{/if}
-			{#if type.shape !== "structured"}
-				<a
-					class="btn"
-					href="{sensorHref(sensorId)}/statistics/{encodeURIComponent(attributeId)}"
-					data-testid="statistics-{attributeId}"
-					>Statistics</a
-				>
-			{/if}
-			{#if reader?.samples}
-				{@render opener("table", "Table", "lane-table")}
-			{/if}
-			{#if reader?.facts}
-				{@render opener("raw", "Raw samples", "lane-raw")}
-			{/if}
-			<button type="button" class="btn" disabled={isSaving} data-testid="csv-{attributeId}" onclick={save}>
-				CSV of this window
-			</button>
-			{#if viewer.view.ownId === sensorId}
-				<a class="btn" href={compareHref([signal]) + rangeQuery}>Compare</a>
-				{#if !sensor.formula_id}
-					{@render opener("settings", "Display settings", "attribute-care")}
-				{/if}
-			{:else}
-				<a class="btn" href={sensorHref(sensorId)}>Open the sensor</a>
-			{/if}
 		</div>
 		<LaneLayout {viewer} {lane} {signal} {plots} {close} />
+		<details>
+			<summary>Analysis and data</summary>
+			<div class="items">
+				{#if ["ecg", "rr", "ppg"].includes(type.type)}
+					{@render opener("hrv", "Analyse HRV", `analyse-${attributeId}`)}
+				{/if}
+				{#if type.shape !== "structured"}
+					<a
+						class="btn"
+						href="{sensorHref(sensorId)}/statistics/{encodeURIComponent(attributeId)}"
+						data-testid="statistics-{attributeId}"
+						>Statistics</a
+					>
+				{/if}
+				{#if reader?.samples}
+					{@render opener("table", "Table", "lane-table")}
+				{/if}
+				{#if reader?.facts}
+					{@render opener("raw", "Raw samples", "lane-raw")}
+				{/if}
+				<button type="button" class="btn" disabled={isSaving} data-testid="csv-{attributeId}" onclick={save}>
+					CSV of this window
+				</button>
+				{#if viewer.view.ownId === sensorId}
+					<a class="btn" href={compareHref([signal]) + rangeQuery}>Compare with other sensors</a>
+					{#if !sensor.formula_id}
+						{@render opener("settings", "Display settings", "attribute-care")}
+					{/if}
+				{:else}
+					<a class="btn" href={sensorHref(sensorId)}>Open the sensor</a>
+				{/if}
+			</div>
+		</details>
 	{/if}
 	<div class="hstack justify-between gap-3">
 		<p role="status">{statusText}</p>
-		<button type="button" class="btn" onclick={close}>Close</button>
+		<button type="button" class="btn btn-ghost" onclick={close}>Close</button>
 	</div>
 {/if}
+
+<style>
+.items {
+	display: grid;
+}
+
+.items .btn {
+	justify-content: start;
+	font-weight: 400;
+	border: none;
+}
+
+.items .btn:not(:hover) {
+	background: none;
+}
+</style>

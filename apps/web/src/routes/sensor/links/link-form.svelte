@@ -41,7 +41,7 @@ const add = (event: SubmitEvent) => {
 };
 </script>
 
-<h2>Linked sensors</h2>
+<h2>Related sensors</h2>
 <ul>
 	{#each links as { relation, sensor_id, sensor_name } (sensor_id)}
 		<li class="hstack justify-between gap-3 touch-target">
@@ -49,10 +49,10 @@ const add = (event: SubmitEvent) => {
 			<button
 				type="button"
 				class="btn btn-sm"
-				aria-label="Unlink {sensor_name}"
+				aria-label="Remove {sensor_name}"
 				onclick={() => change(() => sensorApi.unlink(sensor.sensor_id, sensor_id))}
 			>
-				Unlink
+				Remove
 			</button>
 		</li>
 	{/each}
@@ -77,10 +77,10 @@ const add = (event: SubmitEvent) => {
 				{/each}
 			</select>
 		</label>
-		<button type="submit" class="btn btn-primary" data-testid="link">Link sensors</button>
+		<button type="submit" class="btn btn-primary" data-testid="link">Add</button>
 	</form>
 {:else}
-	<p>There is no other sensor to link it with.</p>
+	<p>There is no other sensor.</p>
 {/if}
 <Problem message={attempt.problem} />
 <button type="button" class="btn" onclick={close}>Close</button>

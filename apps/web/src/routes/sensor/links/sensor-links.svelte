@@ -1,5 +1,5 @@
 <script lang="ts">
-import Link2 from "@lucide/svelte/icons/link-2";
+import Group from "@lucide/svelte/icons/group";
 import type { SensorSummary } from "@sensocto/protocol";
 import { Attempt } from "../../../api/attempt.svelte.ts";
 import { type LinkedSensor, sensorApi } from "../../../api/sensor-api.ts";
@@ -27,7 +27,7 @@ $effect(() => void read());
 	{#if links.length > 0 || known?.may_change}
 		<div class="cluster gap-2 min-w-0 mt-2">
 			{#if links.length > 0}
-				<ul class="cluster gap-2 min-w-0" aria-label="Linked sensors">
+				<ul class="cluster gap-2 min-w-0" aria-label="Related sensors">
 					{#each links as { relation, sensor_id, sensor_name } (sensor_id)}
 						<li class="pill max-w-full wrap-anywhere" data-testid="linked">
 							{word(RELATION_LABELS[relation])}
@@ -38,9 +38,9 @@ $effect(() => void read());
 			{/if}
 			{#if known?.may_change}
 				<DialogButton
-					label="Link {sensor.sensor_name} with other sensors"
-					icon={Link2}
-					text="Link"
+					label="Related sensors of {sensor.sensor_name}"
+					icon={Group}
+					text="Related sensors"
 					testid="links"
 				>
 					{#snippet children(

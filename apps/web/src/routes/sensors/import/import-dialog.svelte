@@ -48,7 +48,7 @@ function chosen({ currentTarget }: Event): void {
 }
 </script>
 
-<h2>{run.replaced ? "Read again" : "Import recordings"}</h2>
+<h2>{run.replaced ? "Read again" : "Import files"}</h2>
 
 {#if step.kind === "choose" || step.kind === "looking"}
 	<label class="field">

@@ -31,7 +31,7 @@ $effect(() => {
 	ondrop={drop}
 />
 
-<DialogButton label="Import recordings from files" icon={FileUp} text="Import" testid="import" bind:isOpen>
+<DialogButton label="Import files" icon={FileUp} text="Import" testid="import" bind:isOpen>
 	{#snippet children(
 		close,
 	)}
