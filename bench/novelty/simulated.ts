@@ -3,6 +3,7 @@ import { BioRig } from "../../apps/server/src/bio/testing/bio-rig.ts";
 import type { NoveltyAlarm } from "../../apps/server/src/bio/wires.ts";
 import type { Attribute, AttributeMeta } from "../../apps/server/src/domain/samples/attribute.ts";
 import { AttributeStore } from "../../apps/server/src/domain/samples/attribute-store.ts";
+import { SampleBlock } from "../../apps/server/src/domain/samples/sample-block.ts";
 import { Registry } from "../../apps/server/src/domain/sensor-index/registry.ts";
 import { SensorRecord } from "../../apps/server/src/domain/sensor-index/sensor-record.ts";
 import { derive } from "../../apps/server/src/domain/sensors/derived/derive.ts";
@@ -123,6 +124,7 @@ function feedOf(
 		derivedFrom: null,
 	};
 	const attribute = store.define(id, type, meta);
+	const block = new SampleBlock();
 	const derivation = derive(attribute, (metadata, time, sample, arrived) => {
 		const known = store.get(metadata.attribute_id) ?? defineDerived(store, attribute, metadata);
 		known.append(time, sample, arrived);
@@ -132,7 +134,7 @@ function feedOf(
 			const sample = normalise(type, payload, event === undefined ? {} : { event });
 			if (sample === undefined) return;
 			const position = attribute.append(time, sample, now);
-			if (position >= 0) derivation?.sample(position, time, sample as number, now);
+			if (position >= 0) derivation?.process(block.setSingle(time, sample as number), position, now);
 		});
 }
 

@@ -19,17 +19,21 @@ function ages(size: typeof CROWD, share: number) {
 
 describe("on a server with a share of a core, focused values", () => {
 	it.each([
-		[CROWD, 0.25, 0.55],
-		[CROWD, 0.2, 0.5],
-		[CROWD, 0.16, 1],
+		[CROWD, 0.25, 0.65],
+		[CROWD, 0.2, 0.6],
+		[CROWD, 0.16, 0.75],
 		[CROWD, 0.13, 0.65],
-		[SPARSE, 0.1, 0.5],
-		[SPARSE, 0.07, 0.5],
-		[SPARSE, 0.05, 1],
-	])("of %j at %f are at most %f times as old as with the load monitor alone", (size, share, ratio) => {
-		const { off, on } = ages(size, share);
-		expect(on.focus / off.focus).toBeLessThanOrEqual(ratio);
-	});
+		[SPARSE, 0.1, 0.55],
+		[SPARSE, 0.07, 1],
+		[SPARSE, 0.05, 1.2],
+	])(
+		"of %j at %f are at most %f times as old as with the load monitor alone, and visible ones are fresher",
+		(size, share, ratio) => {
+			const { off, on } = ages(size, share);
+			expect(on.focus / off.focus).toBeLessThanOrEqual(ratio);
+			expect(on.view).toBeLessThan(off.view);
+		},
+	);
 
 	it("and visible ones keep their full rates while the server is half idle", () => {
 		const { on } = ages(CROWD, 0.45);

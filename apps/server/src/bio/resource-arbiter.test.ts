@@ -152,7 +152,7 @@ describe("ResourceArbiter", () => {
 			lambda: Number.POSITIVE_INFINITY,
 			reason: "server busy: event loop",
 		});
-		expect(rateHz(allocation(), medium)).toBe(1);
+		expect(rateHz(allocation(), medium)).toBe(2);
 		rig.modes.set("ResourceArbiter", "off");
 		expect(allocation()).not.toHaveProperty("ceilings");
 	});
@@ -180,7 +180,8 @@ describe("ResourceArbiter", () => {
 
 	it("keeps the epoch while the shares differ negligibly", async () => {
 		await start();
-		await overload();
+		demand.set([high, medium, low]);
+		await report(0.95, 3);
 		await report(0.75, 5);
 		const { epoch, lambda } = allocation();
 		demand.set([high, { ...medium, count: 121 }, low]);

@@ -22,7 +22,7 @@ const root = new Supervisor("root", { strategy: "one_for_one" }, [
 			new SystemLoadMonitor({
 				load,
 				wires,
-				sources: { bufferedBytes: () => 0, frameWaitMs: () => 0, writeBacklogMs: () => 0 },
+				sources: { bufferedBytes: () => 0, writeBacklogMs: () => 0 },
 			}),
 	},
 ]);

@@ -26,7 +26,7 @@ describe("rateHz", () => {
 		const unseen = { weight: 1, cost: 1_000, level: "low" } as const;
 		expect(rateHz(allocation({ lambda: 10, pauseBelow: 0.002 }), unseen)).toBe(0);
 		expect(rateHz(allocation({ lambda: 10, pauseBelow: 0.001 }), unseen)).toBeCloseTo(0.316, 3);
-		expect(rateHz(allocation({ lambda: 10, pauseBelow: 1 }), viewed)).toBe(1);
+		expect(rateHz(allocation({ lambda: 10, pauseBelow: 1 }), viewed)).toBe(2);
 	});
 
 	it("uses the pool's λ if it is smaller", () => {

@@ -56,17 +56,15 @@ describe("BudgetController", () => {
 		expect(idle.budget.capacity / COST).toBeCloseTo(1_000, -1);
 	});
 
-	it("does not lower the budget below what the device contract makes devices send anyway", () => {
+	it("does not lower the budget below what devices send anyway", () => {
 		const controller = withBudget(400);
 		controller.share([viewed]);
 		const fall = (label: SystemLoad): number => {
 			for (let i = 0; i < 60; i++) controller.observe({ ...reading, pressure: 0.95, label });
 			return controller.budget.unitsPerSecond / COST;
 		};
-		// Windows of 750, 1 500 and 2 500 ms.
-		expect(fall("elevated")).toBeCloseTo(100 / 0.75, 6);
-		expect(fall("high")).toBeCloseTo(100 / 1.5, 6);
-		expect(fall("critical")).toBeLessThan(61);
+		// Visible streams keep 2 Hz, although the contract allows longer windows.
+		for (const label of ["elevated", "high", "critical"]) expect(fall(label)).toBeCloseTo(200, 6);
 	});
 
 	it("resumes from a previous budget and allocation", () => {

@@ -51,16 +51,16 @@ class Node {
 describe("a saturated event loop", () => {
 	it("slows only visible streams, to their lowest rate at once, also while it recovers", () => {
 		const node = new Node();
-		expect(node.run(0.5, 0.8, 0.8)).toEqual([10, 1, 0.5, 0.2]);
-		expect(node.run(5, 0.3, 0)[1]).toBeGreaterThan(2);
-		expect(node.run(0.5, 0.8, 0.8)).toEqual([10, 1, 0.5, 0.2]);
-		expect(node.run(60, 1, 1)).toEqual([10, 1, 0.5, 0.2]);
+		expect(node.run(0.5, 0.8, 0.8)).toEqual([10, 2, 0.5, 0.2]);
+		expect(node.run(5, 0.3, 0)[1]).toBeGreaterThan(3);
+		expect(node.run(0.5, 0.8, 0.8)).toEqual([10, 2, 0.5, 0.2]);
+		expect(node.run(60, 1, 1)).toEqual([10, 2, 0.5, 0.2]);
 	});
 
-	it("slows focused streams only for as long as every frame waits more than 500 ms", () => {
+	it("slows focused streams, and visible ones below 2 Hz, only for as long as every frame waits more than 500 ms", () => {
 		const node = new Node();
 		expect(node.run(3, 1, 1, { emergency: true, sojournMs: 500 })[0]).toBe(10);
-		expect(node.run(3, 1, 1, { sojournMs: 501 })[0]).toBe(2);
+		expect(node.run(3, 1, 1, { sojournMs: 501 }).slice(0, 2)).toEqual([2, 0.4]);
 		expect(node.run(20, 1, 1)[0]).toBeGreaterThan(9.5);
 	});
 
@@ -69,7 +69,7 @@ describe("a saturated event loop", () => {
 		node.run(60, 1, 1, { sojournMs: 501 });
 		const [focusedHz, visibleHz] = node.run(5, 0.3, 0);
 		expect(focusedHz).toBeGreaterThan(9.5);
-		expect(visibleHz).toBeLessThan(3);
+		expect(visibleHz).toBeLessThan(4);
 		expect(node.run(10, 0.3, 0)).toEqual(FULL_HZ);
 		expect(node.controller.shares.contended).toBe(false);
 	});
@@ -96,6 +96,6 @@ it.each([
 it("the ceilings never raise a rate above what the budget allows", () => {
 	const node = new Node(30_000);
 	node.run(600, 1, 1);
-	expect(node.run(3, 0, 1)[1]).toBeCloseTo(0.5);
-	expect(node.controller.shares.ceilings?.medium).toBeGreaterThan(1.5);
+	expect(node.run(3, 0, 1)[1]).toBeCloseTo(2);
+	expect(node.controller.shares.ceilings?.medium).toBeGreaterThan(3);
 });

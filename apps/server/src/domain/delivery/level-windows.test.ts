@@ -30,16 +30,9 @@ describe("LevelWindows", () => {
 	it("grow as the budget shrinks, except for focused streams, to the maximum for paused streams, and then recover", () => {
 		const levels = new LevelWindows();
 		expect(levels.update(allocation(1e-9, 1e9))).toBe(true);
-		expect(windows(levels)).toEqual([25, 1_000, 1_000]);
+		expect(windows(levels)).toEqual([25, 250, 1_000]);
 		expect(levels.update(allocation(Number.POSITIVE_INFINITY))).toBe(true);
 		expect(windows(levels)).toEqual([25, 100, 500]);
-	});
-
-	it("use the last lane for visible streams on a saturated server, and flush it in five parts", () => {
-		const levels = new LevelWindows();
-		levels.update({ ...allocation(1e6), ceilings: { high: 10, medium: 1 } });
-		expect(windows(levels).slice(0, 2)).toEqual([25, 1_000]);
-		expect([0, 1].map((level) => levels.parts(levels.lane(level)))).toEqual([1, 5]);
 	});
 
 	it("are never shorter with a smaller budget (property)", () => {

@@ -5,7 +5,7 @@ import { type LoadReading, Wires } from "../../bio/wires.ts";
 import { SystemLoad } from "./system-load.ts";
 import { LOAD_INTERVAL_MS, SystemLoadMonitor } from "./system-load-monitor.ts";
 
-function setUp(bufferedBytes: () => number = () => 0, frameWaitMs = () => 0) {
+function setUp(bufferedBytes: () => number = () => 0) {
 	const clock = new FakeClock();
 	const wires = new Wires();
 	const load = new SystemLoad("production");
@@ -18,7 +18,7 @@ function setUp(bufferedBytes: () => number = () => 0, frameWaitMs = () => 0) {
 				new SystemLoadMonitor({
 					load,
 					wires,
-					sources: { bufferedBytes, frameWaitMs, writeBacklogMs: () => 0 },
+					sources: { bufferedBytes, writeBacklogMs: () => 0 },
 				}),
 		},
 	]);
@@ -61,14 +61,6 @@ describe("SystemLoadMonitor", () => {
 			expect(loopDelays![0]).toEqual({ ms: 0, ownMs: 0 });
 		}
 		expect(load.reading).toBe(readings[9]);
-	});
-
-	it("counts the wait of queued frames as event-loop delay, but not as an emergency", async () => {
-		const { clock, readings, supervisor } = setUp(undefined, () => 300);
-		await supervisor.start();
-		await clock.advance(LOAD_INTERVAL_MS);
-		await supervisor.stop();
-		expect(readings[0]).toMatchObject({ signals: { "event-loop delay": 1 }, emergency: false });
 	});
 
 	it("publishes an override immediately, and cleans up when its scope closes", async () => {

@@ -1,5 +1,8 @@
 import type { GapReason } from "@sensocto/protocol";
 
+/** A gap up to this length in ms is never a hole. */
+export const MIN_HOLE_MS = 1_000;
+
 /** The gap reason that viewers receive for a marked sample. */
 export const LEFT_OUT: GapReason = "left out while the server was busy";
 

@@ -69,27 +69,6 @@ describe("a viewer's pace", () => {
 		expect(sink.notices.at(-1)).toMatchObject({ interval_ms: 1_000, reason: "your connection" });
 	});
 
-	it("on a saturated server, is one block a second for each visible stream, in five frames", async () => {
-		bench = new DeliveryBench(10);
-		({ sink, viewer } = bench.viewer("binary"));
-		bench.router.start(bench.scope());
-		const ceilings = { high: 10, medium: 1 };
-		bench.wires.allocation.produce("ResourceArbiter").send({ ...UNCONTENDED, contended: true, ceilings });
-		bench.router.watch(
-			viewer,
-			bench.attributes.map((_, index) => bench.topic(index)),
-			1,
-		);
-		await bench.pass(4_000, () => {
-			time += 25;
-			for (const attribute of bench.attributes) attribute.append(time, 1, 0);
-		});
-		expect(sink.frames).toBe(20);
-		expect([...sink.received.values()].map(({ length }) => length)).toEqual(Array(10).fill(4));
-		await bench.pass(1_000);
-		for (const key of sink.received.keys()) expect(sink.times(key)).toHaveLength(160);
-	});
-
 	it("slows down on a slow connection, notifies the viewer, and recovers within 5 s", async () => {
 		expect(await framesIn(3_000, 20)).toBeGreaterThan(100);
 		await stream(8_000, 300);
@@ -140,9 +119,8 @@ describe("a viewer's pace", () => {
 		send({ ...UNCONTENDED, lambda: 0.01, contended: true });
 		expect(await framesIn(3_000, null)).toBeGreaterThan(100);
 		bench.router.watch(viewer, [bench.topic(0)], 1);
-		const { label, reason } = sink.notices.at(-1)!;
-		expect([label === "high" ? "high" : "slower", reason]).toEqual(["slower", "server busy: event loop"]);
-		expect(await framesIn(3_000, null)).toBeLessThan(10);
+		expect(sink.notices.at(-1)).toMatchObject({ interval_ms: 250, reason: "server busy: event loop" });
+		expect(await framesIn(3_000, null)).toBeCloseTo(12, -0.5);
 		send(UNCONTENDED);
 		expect(sink.notices.at(-1)).toEqual({ interval_ms: 25, label: "high", reason: null, chosen: "auto" });
 		expect(sink.continuous("s0/ecg")).toBe(true);

@@ -37,10 +37,11 @@ export class SignalRuns {
 
 	/** The ends of the open runs that have a sample. */
 	get ends(): RunEnd[] {
-		const runs = this.backlog === null ? [this.newest] : [this.newest, this.backlog];
-		return runs
-			.filter(({ timestamp }) => !Number.isNaN(timestamp))
-			.map(({ time, timestamp }) => [timestamp, time]);
+		const { backlog, newest } = this;
+		const ends: RunEnd[] = [];
+		if (!Number.isNaN(newest.timestamp)) ends.push([newest.timestamp, newest.time]);
+		if (backlog !== null && !Number.isNaN(backlog.timestamp)) ends.push([backlog.timestamp, backlog.time]);
+		return ends;
 	}
 
 	/** Adds a sample to a run, which becomes one of the two open ones. Returns the sample's time. Hot path. */

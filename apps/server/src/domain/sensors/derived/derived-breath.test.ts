@@ -1,7 +1,10 @@
 import { typeOfAttribute } from "@sensocto/protocol";
 import { describe, expect, it } from "vitest";
 import { Attribute } from "../../samples/attribute.ts";
+import { SampleBlock } from "../../samples/sample-block.ts";
 import { DerivedBreath } from "./derived-breath.ts";
+
+const block = new SampleBlock();
 
 const RATE_HZ = 25;
 
@@ -26,7 +29,7 @@ function rates(
 	for (let k = 0; k < seconds * RATE_HZ; k++) {
 		const time = Math.trunc(((k - (k % packet)) * 1_000) / RATE_HZ) + (k % packet) / 100;
 		const value = wave(k / RATE_HZ);
-		breath.sample(belt.append(time, value, time), time, value, time);
+		breath.process(block.setSingle(time, value), belt.append(time, value, time), time);
 	}
 	return derived;
 }

@@ -2,6 +2,7 @@ import { evenTime } from "@sensocto/formats";
 import { MIN_BREATHING_HZ } from "@sensocto/formats/results";
 import { TimedBreaths } from "@sensocto/signals";
 import type { Attribute } from "../../samples/attribute.ts";
+import type { SampleBlock } from "../../samples/sample-block.ts";
 import { type Derivation, type DerivedSink, derivedMetadata } from "./derivation.ts";
 
 /** Interval between breathing rate samples, in ms. */
@@ -23,9 +24,13 @@ export class DerivedBreath implements Derivation {
 		this.#respiration = respiration;
 	}
 
-	sample(position: number, time: number, value: number, arrived: number): void {
-		const isLate = position !== this.#respiration.ring.head - 1;
+	process({ count, times, values }: SampleBlock, position: number, arrived: number): void {
+		const isLate = position + count !== this.#respiration.ring.head;
 		if (isLate) return;
+		for (let k = 0; k < count; k++) this.#add(times[k]!, values[k]!, arrived);
+	}
+
+	#add(time: number, value: number, arrived: number): void {
 		const pace = this.#respiration.packetPace;
 		this.#measuredAt = pace === null ? time : evenTime(this.#measuredAt, time, pace);
 		this.#breaths.push(this.#measuredAt, value);

@@ -3,7 +3,10 @@ import { gunzipSync } from "node:zlib";
 import { type AttributeMetadata, typeOfAttribute } from "@sensocto/protocol";
 import { describe, expect, it } from "vitest";
 import { Attribute, type Sample } from "../../samples/attribute.ts";
+import { SampleBlock } from "../../samples/sample-block.ts";
 import { DerivedHeart } from "./derived-heart.ts";
+
+const block = new SampleBlock();
 
 const RATE_HZ = 360;
 const CLEAN_S = 40;
@@ -42,7 +45,7 @@ function derive(
 	ecg.forEach((value, index) => {
 		if (isLost(index)) return;
 		const time = timeOf(index) + (index >= pauseAt ? 60_000 : 0);
-		heart.sample(attribute.append(time, value, time), time, value, time);
+		heart.process(block.setSingle(time, value), attribute.append(time, value, time), time);
 	});
 	return derived;
 }

@@ -1,7 +1,10 @@
 import { attributeType } from "@sensocto/protocol";
 import { expect, it } from "vitest";
 import { Attribute } from "../../samples/attribute.ts";
+import { SampleBlock } from "../../samples/sample-block.ts";
 import { derive } from "./derive.ts";
+
+const block = new SampleBlock();
 
 it("estimates the breathing rate from intervals in seconds, from the first clear rhythm on", () => {
 	const meta = {
@@ -21,7 +24,11 @@ it("estimates the breathing rate from intervals in seconds, from the first clear
 	})!;
 	for (let beat = 0; beat < 300; beat++) {
 		const swing = beat > 100 && beat < 200 ? 0.04 : 0;
-		derivation.sample(beat, 1_000 * beat, 1 + swing * Math.sin((2 * Math.PI * beat) / 5), 0);
+		derivation.process(
+			block.setSingle(1_000 * beat, 1 + swing * Math.sin((2 * Math.PI * beat) / 5)),
+			beat,
+			0,
+		);
 	}
 	expect(rates[0]).toBeCloseTo(12, 0);
 	expect(rates.at(-1)).toBeNaN();

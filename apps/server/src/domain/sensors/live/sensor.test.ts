@@ -141,10 +141,11 @@ describe("Sensor", () => {
 		// Together, these send enough to be worth pausing.
 		for (let k = 0; k < 100; k++)
 			(await join(`s${k}`, new TestDevice())).sensor!.ingest([at("ecg", 0.1, 1)], 0);
-		load.send(reading);
-		load.send({ ...reading, pressure: 0.91 });
-		await clock.advance(500);
-		expect(device.configs).toHaveLength(2);
+		for (let period = 0; period < 4; period++) {
+			load.send(reading);
+			load.send({ ...reading, pressure: 0.91 });
+			await clock.advance(10_000);
+		}
 		expect(device.configs.at(-1)).toMatchObject({
 			system_load: "critical",
 			paused: true,

@@ -4,7 +4,7 @@ import { at, liveSensors, TestDevice } from "../testing/live-sensors.ts";
 
 const BUSY = { signals: { "event loop": 0.95 }, loopDelayP99Ms: 2_000 };
 const STARVED = { signals: { "event loop": 0.02, ingress: 1 }, loopDelayP99Ms: 2_000 };
-const LOW_MEMORY = { signals: {}, memoryProtection: true };
+const LOW_MEMORY = { signals: {}, loopDelayP99Ms: 0, memoryProtection: true };
 
 /** Starts one sensor per rate in Hz. */
 async function setUp(rates: number[]) {
@@ -24,7 +24,7 @@ async function setUp(rates: number[]) {
 		await clock.advance(10_000);
 		return rates.filter((_, index) => records[index]!.sensor!.sentPace.paused);
 	};
-	return { clock, pausedAt, watchers, wires, first: records[0]! };
+	return { clock, monitor, pausedAt, watchers, wires, first: records[0]! };
 }
 
 it.each([BUSY, STARVED, LOW_MEMORY])(
@@ -42,32 +42,43 @@ it.each([BUSY, LOW_MEMORY])(
 		const fast = Array<number>(12).fill(500);
 		const { pausedAt } = await setUp([1, 5, ...fast]);
 		expect(await pausedAt(STARVED)).toEqual([]);
-		expect(await pausedAt(load)).toEqual(fast);
+		for (let period = 0; period < 4; period++) await pausedAt(load);
 		expect(await pausedAt(load)).toEqual(fast);
 		expect(await pausedAt(STARVED)).toEqual([]);
 	},
 );
 
-it("starts a pause only on a server that has fallen behind, and ends it once there is time to spare", async () => {
-	const { pausedAt } = await setUp(Array(12).fill(500));
+it("pauses more sensors only while the server stays behind, and all at once if memory is short", async () => {
+	const { pausedAt } = await setUp(Array(40).fill(500));
+	const paused = async (reading) => (await pausedAt(reading)).length;
+	expect(await paused({ ...BUSY, loopDelayP99Ms: 1_500 })).toBe(0);
+	expect(await paused(BUSY)).toBeCloseTo(10, -0.5);
+	const half = await paused(BUSY);
+	expect(half).toBeCloseTo(20, -0.5);
+	expect(await paused({ ...BUSY, loopDelayP99Ms: 1_500 })).toBe(half);
+	expect(await paused(LOW_MEMORY)).toBe(40);
+	expect(await paused({ signals: { "event loop": 0.2 }, loopDelayP99Ms: 10 })).toBe(0);
+});
+
+it("pauses no sensor because of a single long task", async () => {
+	const { clock, monitor, pausedAt } = await setUp(Array(12).fill(500));
 	const keepingUp = { ...BUSY, loopDelayP99Ms: 300 };
-	expect(await pausedAt(keepingUp)).toHaveLength(0);
-	expect(await pausedAt(BUSY)).toHaveLength(12);
-	expect(await pausedAt(keepingUp)).toHaveLength(12);
-	expect(await pausedAt({ ...keepingUp, signals: { "event loop": 0.2 } })).toHaveLength(0);
+	for (const reading of [keepingUp, keepingUp, keepingUp]) monitor.send({ label: "critical", ...reading });
+	await clock.advance(10_000);
+	expect(await pausedAt({ ...BUSY, loopDelayP99Ms: 8_000 })).toEqual([]);
 });
 
 it.each(["critical", "high"])(
-	"resumes a few sensors at a time on a server that is nearly full, at %s load",
+	"resumes a few sensors at a time on a server that has caught up but stays busy, at %s load",
 	async (label) => {
 		const { pausedAt, wires } = await setUp(Array(40).fill(500));
 		wires.allocation
 			.produce("ResourceArbiter")
 			.send({ epoch: 1, lambda: 0, pauseBelow: 0, contended: false, reason: "" });
-		let paused = (await pausedAt(BUSY)).length;
+		let paused = (await pausedAt(LOW_MEMORY)).length;
 		expect(paused).toBe(40);
-		for (let step = 0; step < 7; step++) {
-			const { length } = await pausedAt({ label, signals: { "event loop": 0.8 }, loopDelayP99Ms: 40 });
+		for (let step = 0; step < 8; step++) {
+			const { length } = await pausedAt({ label, signals: { "event loop": 1 }, loopDelayP99Ms: 400 });
 			expect(paused - length).toBeGreaterThan(0);
 			expect(paused - length).toBeLessThanOrEqual(8);
 			paused = length;
@@ -82,6 +93,7 @@ it("neither pauses a sensor with an alarm nor lengthens its window, unless memor
 	wires.allocation
 		.produce("ResourceArbiter")
 		.send({ epoch: 1, lambda: 0, pauseBelow: Infinity, contended: true, reason: "" });
+	for (let period = 0; period < 3; period++) await pausedAt(BUSY);
 	expect(await pausedAt(BUSY)).toHaveLength(11);
 	expect(first.sensor!.config).toMatchObject({ paused: false, recommended_batch_window: 5_000 });
 	expect(await pausedAt(LOW_MEMORY)).toHaveLength(12);

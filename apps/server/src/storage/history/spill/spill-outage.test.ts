@@ -11,6 +11,7 @@ import {
 	startTemporaryDatabase,
 	type TemporaryDatabase,
 } from "../../../infrastructure/database/temporary-database.ts";
+import { intercept } from "../testing/lossy-database.ts";
 import type { SeriesDescriptor } from "../write/descriptors.ts";
 import { RepoReplicatorPool } from "../write/repo-replicator-pool.ts";
 import type { SensorHandle } from "../write/sensor-handle.ts";
@@ -47,21 +48,12 @@ class FlakyDatabase {
 	}
 
 	#client(client: pg.PoolClient): pg.PoolClient {
-		const query = async (...args: Parameters<pg.PoolClient["query"]>) => {
-			const result = await client.query(...args);
-			if ((args[0] as unknown) !== "commit" || this.losses === 0) return result;
+		return intercept(client, async (text, run) => {
+			const result = await run();
+			if (!text.endsWith("commit") || this.losses === 0) return result;
 			this.losses -= 1;
 			this.isAway = true;
 			throw new Error("Connection terminated unexpectedly");
-		};
-		return new Proxy(client, {
-			get: (target, name) => {
-				if (name === "query")
-					return (...args: Parameters<pg.PoolClient["query"]>) =>
-						typeof args[0] === "string" ? query(...args) : target.query(...args);
-				const value = Reflect.get(target, name) as unknown;
-				return typeof value === "function" ? value.bind(target) : value;
-			},
 		});
 	}
 }

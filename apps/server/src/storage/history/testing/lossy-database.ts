@@ -1,3 +1,5 @@
+import { Writable } from "node:stream";
+import { finished } from "node:stream/promises";
 import type pg from "pg";
 import type { DatabaseAccess } from "../../../infrastructure/database/database.ts";
 import type { TemporaryDatabase } from "../../../infrastructure/database/temporary-database.ts";
@@ -24,7 +26,7 @@ export class LossyDatabase {
 		return intercept(client, async (text, run) => {
 			isFlush ||= text.includes("history_writers");
 			const result = await run();
-			if (text === "commit" && isFlush && this.lost < this.#losses) {
+			if (text.endsWith("commit") && isFlush && this.lost < this.#losses) {
 				this.lost += 1;
 				throw new Error("Connection terminated unexpectedly");
 			}
@@ -33,15 +35,21 @@ export class LossyDatabase {
 	}
 }
 
-/** Wraps a client so that its text queries pass through `around`. */
+/** Wraps a client so that its text queries and its COPY FROM statements pass through `around`. */
 export function intercept(
 	client: pg.PoolClient,
 	around: (text: string, run: () => Promise<unknown>) => Promise<unknown>,
 ): pg.PoolClient {
-	const query = (first: unknown, values?: unknown[]) =>
-		typeof first === "string"
-			? around(first, () => client.query(first, values))
-			: client.query(first as pg.Submittable);
+	const copy = (stream: Writable & pg.Submittable & { text: string }): Writable =>
+		new Writable({
+			write: (payload, _encoding, done) => {
+				around(stream.text, () => finished(client.query(stream).end(payload))).then(() => done(), done);
+			},
+		});
+	const query = (first: unknown, values?: unknown[]) => {
+		if (typeof first === "string") return around(first, () => client.query(first, values));
+		return first instanceof Writable ? copy(first as never) : client.query(first as pg.Submittable);
+	};
 	return new Proxy(client, {
 		get: (target, key) => {
 			if (key === "query") return query;

@@ -2,6 +2,7 @@ import type pg from "pg";
 import type { FlushOrigin } from "../spill/spill-record.ts";
 import type { FlushTarget } from "./apply-flush.ts";
 import type { Flush } from "./flush.ts";
+import { applyChanges, type Change } from "./joint-changes.ts";
 
 /**
  * Claims the right to write a flush in the current transaction.
@@ -37,17 +38,16 @@ export async function spillPosition(client: pg.ClientBase | pg.Pool, segmentId: 
 	return rows[0]?.position ?? 0;
 }
 
-async function advance(client: pg.ClientBase, { writerId, shard, flushId }: FlushOrigin): Promise<boolean> {
-	const claim = await client.query(
-		`update history_writers set flush_id = $3, updated_at = now()
-		where writer_id = $1 and shard = $2 and flush_id < $3`,
-		[writerId, shard, flushId],
-	);
-	if (claim.rowCount === 1) return true;
-	// Insert the writer's row if it is missing: before the first flush, or after days of inactivity.
-	const { rowCount } = await client.query(
-		`insert into history_writers (writer_id, shard, flush_id) values ($1, $2, $3) on conflict do nothing`,
-		[writerId, shard, flushId],
-	);
-	return rowCount === 1;
+/** Advances a writer's `flush_id`, and changes no row if it has that number already. The row is missing after days of inactivity. */
+export function advanceWriter({ writerId, shard, flushId }: FlushOrigin): Change {
+	return (bind) =>
+		`insert into history_writers as w (writer_id, shard, flush_id)
+		values (${bind(writerId)}, ${bind(shard)}, ${bind(flushId)})
+		on conflict (writer_id, shard) do update set flush_id = excluded.flush_id, updated_at = now()
+			where w.flush_id < excluded.flush_id`;
+}
+
+async function advance(client: pg.ClientBase, origin: FlushOrigin): Promise<boolean> {
+	const { claim } = await applyChanges(client, { claim: advanceWriter(origin) });
+	return claim === 1;
 }

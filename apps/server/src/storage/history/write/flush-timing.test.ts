@@ -37,7 +37,9 @@ const client = {
 	query(text: unknown) {
 		if (typeof text === "string" && text.startsWith("begin; set local"))
 			begun.push(clock.monotonic() - since);
-		const rows = [{ id: "s", external_id: "one", sensor_id: "s", attribute_id: "heartrate", series_id: 1 }];
+		const rows = [
+			{ id: "s", external_id: "one", sensor_id: "s", attribute_id: "heartrate", series_id: 1, claim: 1 },
+		];
 		return typeof text === "string" ? Promise.resolve({ rows, rowCount: 1 }) : sink();
 	},
 	release() {},

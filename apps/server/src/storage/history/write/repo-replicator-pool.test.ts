@@ -192,7 +192,7 @@ describe("RepoReplicatorPool", () => {
 		});
 		const early = applyFlush(
 			intercept(first, async (text, run) => {
-				if (text !== "commit") return run();
+				if (!text.endsWith("commit")) return run();
 				held();
 				await gate;
 				return run();

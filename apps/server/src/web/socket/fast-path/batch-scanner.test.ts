@@ -17,6 +17,16 @@ function expanded(payload: object): unknown {
 		return { ...payload, measurements: expanded(payload.measurements as object) };
 	if (!(payload instanceof ScannedBatch)) return payload;
 	const decoded = payload.decode();
+	const { column } = payload;
+	if (column !== null) {
+		const rowAt = (_, k) => ({
+			attribute_id: column.ids[0],
+			payload: column.values[k],
+			timestamp: column.offsets[k],
+		});
+		expect(Array.from({ length: column.ends[0] }, rowAt)).toEqual(decoded);
+		return decoded;
+	}
 	const rows = payload.rows.map(({ attributeId, components, mask, sample, time }, index) => {
 		const members = COMPONENTS.flatMap((name, k) => (mask & (1 << k) ? [[name, components[k]]] : []));
 		const sent = decoded[index];
@@ -79,6 +89,34 @@ describe("BatchScanner", () => {
 	it("accepts as many samples as one step stores, but no more", () => {
 		expect(agree(frame(`[${Array(STEP_SAMPLES).fill(row("1"))}]`))).toBe(true);
 		expect(agree(frame(`[${Array(STEP_SAMPLES + 1).fill(row("1"))}]`))).toBe(false);
+	});
+
+	it("scans rows of one shape as a column, and agrees with JSON.parse if one byte differs (property)", () => {
+		const order = fc.shuffledSubarray([0, 1, 2], { minLength: 3 });
+		const byte = fc.constantFrom(...'09.-e,:}]"x ');
+		fc.assert(
+			fc.property(
+				order,
+				fc.array(number, { minLength: 4 }),
+				fc.nat(),
+				byte,
+				(keyOrder, values, at, other) => {
+					const rows = values.map((value, k) => {
+						const members = [
+							'"attribute_id":"ecg"',
+							`"payload":${value}`,
+							`"timestamp":${1.8e12 + k * 3.90625}`,
+						];
+						return `{${keyOrder.map((index) => members[index])}}`;
+					});
+					const text = frame(`[${rows}]`);
+					expect(agree(text)).toBe(true);
+					expect(scanner.payload.column).not.toBeNull();
+					agree(text.slice(0, at % text.length) + other + text.slice((at % text.length) + 1));
+				},
+			),
+			{ numRuns: RUNS / 4 },
+		);
 	});
 
 	it("accepts intact frames, and agrees with JSON.parse on them and on damaged ones (property)", () => {
