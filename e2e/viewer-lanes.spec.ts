@@ -101,10 +101,10 @@ test("a trigger channel becomes events, and a channel a spectrogram", async ({ p
 	await expect.poll(async () => Math.abs((await brightestHz()) - 10)).toBeLessThan(4);
 	expect(await graveFindings(page)).toEqual([]);
 
-	await page.getByLabel("Filter the events").fill("12");
+	await page.getByLabel("Search the events").fill("12");
 	await pointAt(page, 0.4);
 	await expect(page.getByTestId("attribute-code").getByTestId("panel-value")).toHaveText("—");
-	await page.getByLabel("Filter the events").fill("");
+	await page.getByLabel("Search the events").fill("");
 	await pointAt(page, 0.4);
 	await expect(page.getByTestId("attribute-code").getByTestId("panel-value")).toHaveText("7");
 });

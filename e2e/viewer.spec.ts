@@ -38,7 +38,7 @@ test("a recording opens whole, every lane follows the cursor, and the list leads
 	await expect(reading(page, "relay")).toHaveText("false");
 	await expect(reading(page, "event")).toHaveText("Recovery");
 
-	await page.getByLabel("Filter the events").fill("<img");
+	await page.getByLabel("Search the events").fill("<img");
 	await page.getByRole("button", { name: "Next event" }).click();
 	await expect(page.getByTestId("cursor-time")).toHaveText("0:40.000");
 	await expect(reading(page, "event")).toHaveText("<img src=x>");

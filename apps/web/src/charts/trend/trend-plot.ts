@@ -190,13 +190,18 @@ function drawAlarmLimits(
 ): void {
 	const { isLog, range } = axis;
 	ctx.globalAlpha = 1;
-	ctx.fillStyle = palette("--warn");
 	ctx.textAlign = "left";
 	for (const limit of limits) {
 		const value = isLog ? Math.log10(limit) : limit;
 		if (range === undefined || !(value >= range[0] && value <= range[1])) continue;
 		const y = yOf(value, range, height);
+		const label = `${word("Alarm")} ${significantText(limit, 5)}`;
+		const labelY = y < 16 ? y + 9 : y - 7;
+		// A dense trace would hide the label.
+		ctx.fillStyle = palette("--surface-1");
+		ctx.fillRect(2, labelY - 7, ctx.measureText(label).width + 4, 14);
+		ctx.fillStyle = palette("--warn");
 		for (let x = 0; x < width; x += 10) ctx.fillRect(x, y, 6, 1);
-		ctx.fillText(`${word("Alarm")} ${significantText(limit, 5)}`, 4, y < 16 ? y + 9 : y - 7);
+		ctx.fillText(label, 4, labelY);
 	}
 }

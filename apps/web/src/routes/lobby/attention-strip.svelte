@@ -1,5 +1,6 @@
 <script lang="ts">
 import type { SensorSummary } from "@sensocto/protocol";
+import { isRecording } from "../../charts/trend/data/is-recording.ts";
 import { sensorHref } from "../../stores/navigation/route-match.ts";
 import { pulse } from "../../stores/pulse.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
@@ -11,7 +12,10 @@ const { sensors }: { sensors: readonly SensorSummary[] } = $props();
 const found = $derived.by(() => {
 	// Recompute only every two seconds.
 	slow;
-	return concerns(sensors, session.serverNow());
+	return concerns(
+		sensors.filter((sensor) => !isRecording(sensor)),
+		session.serverNow(),
+	);
 });
 const slow = $derived(Math.floor(pulse.tick / 8));
 const first = $derived(found[0]);

@@ -4,6 +4,7 @@ import { untrack } from "svelte";
 import { Attempt } from "../../../api/attempt.svelte.ts";
 import { type Threshold, thresholdApi } from "../../../api/threshold-api.ts";
 import { catalogued } from "../../../charts/readout/primary-attribute.ts";
+import { isRecording } from "../../../charts/trend/data/is-recording.ts";
 import { asTyped, fromTyped } from "../../../text/shown-unit.ts";
 import { word } from "../../../text/word.ts";
 import Problem from "../../../ui/problem.svelte";
@@ -29,12 +30,13 @@ const LOW_BATTERY_PERCENT = 20;
 const props: Props = $props();
 const hintId = $props.id();
 // Updates of the props must not overwrite the user's input or change its unit.
-const { attribute, threshold: old } = untrack(() => ({ ...props }));
+const { attribute, sensor: initialSensor, threshold: old } = untrack(() => ({ ...props }));
 const attribute_id = old?.attribute_id ?? attribute?.attribute_id ?? "";
 const { scale, shown } = scaleOf(attribute);
 const states = scale === "on_off" || scale === "open_closed" ? STATES[scale] : undefined;
 const isNumber = scale === "number" && attribute_id !== "";
 const isBattery = attribute !== undefined && catalogued(attribute).type === "battery";
+const isFile = initialSensor !== undefined && isRecording(initialSensor);
 const proposed = proposedSilence(attribute);
 const isSuspended = Boolean(old?.converted_limits) || old?.status.reason === "other_unit";
 /** The margin is a difference, so the offset does not apply: +9 °F is +5 °C. */
@@ -50,7 +52,7 @@ let below = $state(isBattery && !old ? LOW_BATTERY_PERCENT : typed(old?.below));
 /** On and open count as 1, off and closed as 0. */
 let side = $state(old?.above !== null ? "above" : old.below !== null ? "below" : "");
 let for_s = $state(old?.for_s ?? null);
-let offline = $state(old?.offline ?? proposed.offline);
+let offline = $state(old?.offline ?? (proposed.offline && !isFile));
 let stopped_arriving = $state(old ? stoppedArrivingOf(old) : proposed.stopped_arriving);
 let noDataMin = $state(old?.no_data_s ? old.no_data_s / 60 : null);
 let pauseMin = $state((old?.pause_s ?? 60) / 60);

@@ -123,8 +123,8 @@ function goTo(entry: Entry | undefined): void {
 			<input
 				class="input input-sm w-full"
 				type="search"
-				aria-label="Filter the events"
-				placeholder="Filter"
+				aria-label="Search the events"
+				placeholder="Search"
 				bind:value={viewer.eventFilter}
 			>
 			<ol class="relative max-h-52 divide-y divide-line overflow-y-auto" bind:this={list}>

@@ -122,6 +122,9 @@ function step(timeMs: number, direction: 1 | -1): number | undefined {
 				{/each}
 			</ul>
 		{/if}
+		{#if lane?.isLog}
+			<small class="text-caption">Logarithmic, above 0 only</small>
+		{/if}
 		{@render children()}
 		{#if plot.title && lane}
 			<SignalStatus {viewer} {signal} />

@@ -2,6 +2,7 @@
 import type { Snippet } from "svelte";
 import { duration } from "../../../text/duration.ts";
 import { roundedText, significantText } from "../../../text/number-text.ts";
+import { word } from "../../../text/word.ts";
 import { peakBin, powerOfBand } from "./spectrum-peak.ts";
 
 interface Props {
@@ -58,7 +59,7 @@ const powerUnit = $derived.by(() => {
 	if (unit === "") return "";
 	return /^\p{L}+$/u.test(unit) ? `${unit}²` : `(${unit})²`;
 });
-const densityUnit = $derived(`${powerUnit || 1}/Hz`);
+const densityUnit = $derived(powerUnit === "" ? word("per Hz") : `${powerUnit}/Hz`);
 const band = $derived.by(() => {
 	if (fromHz === null || toHz === null || fromHz >= toHz) return undefined;
 	const power = powerOfBand(density, stepHz, fromHz, toHz);

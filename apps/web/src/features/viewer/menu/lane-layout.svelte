@@ -114,13 +114,6 @@ function setKind(name: string): void {
 	<div class="grid gap-2">
 		{#if shown}
 			<form onsubmit={setScale}>
-				<div class="grid grid-cols-2 items-end gap-1.5">
-					{#if signal.kind === null}
-						{@render limit("low", "Minimum")}
-					{/if}
-					{@render limit("high", "Maximum")}
-					<button type="submit" class="btn">Set scale</button>
-				</div>
 				{#if signal.kind === null}
 					<label class="hstack gap-2 phone:touch-target">
 						<input
@@ -133,6 +126,13 @@ function setKind(name: string): void {
 						<span>Logarithmic axis</span>
 					</label>
 				{/if}
+				<div class="grid grid-cols-2 items-end gap-1.5">
+					{#if signal.kind === null}
+						{@render limit("low", "Minimum")}
+					{/if}
+					{@render limit("high", "Maximum")}
+					<button type="submit" class="btn">Set scale</button>
+				</div>
 				<Problem message={problem} />
 			</form>
 		{/if}
