@@ -24,7 +24,7 @@ async function setUp(rates: number[]) {
 		await clock.advance(10_000);
 		return rates.filter((_, index) => records[index]!.sensor!.sentPace.paused);
 	};
-	return { clock, monitor, pausedAt, watchers, wires, first: records[0]! };
+	return { clock, pausedAt, watchers, wires, first: records[0]! };
 }
 
 it.each([BUSY, STARVED, LOW_MEMORY])(
@@ -52,6 +52,7 @@ it("pauses more sensors only while the server stays behind, and all at once if m
 	const { pausedAt } = await setUp(Array(40).fill(500));
 	const paused = async (reading) => (await pausedAt(reading)).length;
 	expect(await paused({ ...BUSY, loopDelayP99Ms: 1_500 })).toBe(0);
+	expect(await paused(BUSY)).toBe(0);
 	expect(await paused(BUSY)).toBeCloseTo(10, -0.5);
 	const half = await paused(BUSY);
 	expect(half).toBeCloseTo(20, -0.5);
@@ -60,12 +61,11 @@ it("pauses more sensors only while the server stays behind, and all at once if m
 	expect(await paused({ signals: { "event loop": 0.2 }, loopDelayP99Ms: 10 })).toBe(0);
 });
 
-it("pauses no sensor because of a single long task", async () => {
-	const { clock, monitor, pausedAt } = await setUp(Array(12).fill(500));
-	const keepingUp = { ...BUSY, loopDelayP99Ms: 300 };
-	for (const reading of [keepingUp, keepingUp, keepingUp]) monitor.send({ label: "critical", ...reading });
-	await clock.advance(10_000);
-	expect(await pausedAt({ ...BUSY, loopDelayP99Ms: 8_000 })).toEqual([]);
+it("pauses no sensor because of a single long task, but all if the server stays far behind", async () => {
+	const { pausedAt } = await setUp(Array(12).fill(500));
+	const stalled = { ...BUSY, loopDelayP99Ms: 8_000 };
+	expect(await pausedAt(stalled)).toHaveLength(0);
+	expect(await pausedAt(stalled)).toHaveLength(12);
 });
 
 it.each(["critical", "high"])(
@@ -93,7 +93,7 @@ it("neither pauses a sensor with an alarm nor lengthens its window, unless memor
 	wires.allocation
 		.produce("ResourceArbiter")
 		.send({ epoch: 1, lambda: 0, pauseBelow: Infinity, contended: true, reason: "" });
-	for (let period = 0; period < 3; period++) await pausedAt(BUSY);
+	for (let period = 0; period < 4; period++) await pausedAt(BUSY);
 	expect(await pausedAt(BUSY)).toHaveLength(11);
 	expect(first.sensor!.config).toMatchObject({ paused: false, recommended_batch_window: 5_000 });
 	expect(await pausedAt(LOW_MEMORY)).toHaveLength(12);
