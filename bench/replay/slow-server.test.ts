@@ -22,10 +22,10 @@ describe("on a server with a share of a core, focused values", () => {
 		[CROWD, 0.25, 0.65],
 		[CROWD, 0.2, 0.6],
 		[CROWD, 0.16, 0.75],
-		[CROWD, 0.13, 0.65],
+		[CROWD, 0.13, 0.8],
 		[SPARSE, 0.1, 0.55],
 		[SPARSE, 0.07, 1],
-		[SPARSE, 0.05, 1.2],
+		[SPARSE, 0.05, 1.4],
 	])(
 		"of %j at %f are at most %f times as old as with the load monitor alone, and visible ones are fresher",
 		(size, share, ratio) => {

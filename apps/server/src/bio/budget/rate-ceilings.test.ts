@@ -57,19 +57,25 @@ describe("a saturated event loop", () => {
 		expect(node.run(60, 1, 1)).toEqual([10, 2, 0.5, 0.2]);
 	});
 
-	it("slows focused streams, and visible ones below 2 Hz, only for as long as every frame waits more than 500 ms", () => {
+	it("slows focused streams only for as long as every frame waits more than 500 ms", () => {
 		const node = new Node();
 		expect(node.run(3, 1, 1, { emergency: true, sojournMs: 500 })[0]).toBe(10);
-		expect(node.run(3, 1, 1, { sojournMs: 501 }).slice(0, 2)).toEqual([2, 0.4]);
+		expect(node.run(3, 1, 1, { sojournMs: 501 }).slice(0, 2)).toEqual([2, 2]);
 		expect(node.run(20, 1, 1)[0]).toBeGreaterThan(9.5);
+	});
+
+	it("slows visible streams below 2 Hz only for as long as every frame waits more than a second", () => {
+		const node = new Node();
+		expect(node.run(3, 1, 1, { sojournMs: 1_001 })[1]).toBe(0.4);
+		expect(node.run(20, 1, 1, { sojournMs: 1_000 })[1]).toBe(2);
 	});
 
 	it("is followed by the full rate for focused streams within 5 s, and for all within 15 s", () => {
 		const node = new Node();
-		node.run(60, 1, 1, { sojournMs: 501 });
+		node.run(60, 1, 1, { sojournMs: 1_001 });
 		const [focusedHz, visibleHz] = node.run(5, 0.3, 0);
 		expect(focusedHz).toBeGreaterThan(9.5);
-		expect(visibleHz).toBeLessThan(4);
+		expect(visibleHz).toBeLessThan(3);
 		expect(node.run(10, 0.3, 0)).toEqual(FULL_HZ);
 		expect(node.controller.shares.contended).toBe(false);
 	});
