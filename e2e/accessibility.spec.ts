@@ -30,10 +30,10 @@ test("the lobby can be used with the keyboard alone", async ({ page }) => {
 	await tabTo(page, page.getByTestId("time-window"));
 	await page.keyboard.press("ArrowDown");
 	await expect(page.getByTestId("time-window")).toHaveValue("30000");
-	const heart = page.getByTestId("lens-people");
+	const heart = page.getByTestId("lens-filter");
 	await tabTo(page, heart);
-	await page.keyboard.press("Enter");
-	await expect(heart).toHaveAttribute("aria-current", "page");
+	await page.keyboard.press("ArrowDown");
+	await expect(page.locator("h1")).toHaveText("Heart rate");
 	await expect(heart).toBeFocused();
 	await page.keyboard.press("Control+k");
 	await expect(page.getByTestId("palette-input")).toBeFocused();

@@ -30,6 +30,9 @@ test("a recording opens whole, every lane follows the cursor, and the list leads
 	await page.goto("/sensors/run");
 	await expect(page.getByTestId("window-all")).toHaveAttribute("aria-pressed", "true");
 	await expect(page.locator("main")).not.toContainText(/offline|frozen/i);
+	// The lanes change their height while they load, which could move the plot away from the pointer.
+	await expect(reading(page, "cell")).toHaveText("250.38");
+	await expect(page.getByTestId("event-list")).toBeVisible();
 	await pointAt(page, 0.25);
 	await expect(reading(page, "cell")).toHaveText("250.12");
 	await expect(reading(page, "relay")).toHaveText("true");

@@ -116,7 +116,7 @@ describe("DurableStream and a real server", () => {
 		}));
 
 	it("backfills a long outage immediately, with a gap where the buffer overflowed", async () => {
-		const device = new Device("sd2");
+		const device = new Device("sd2", { bufferSamples: 10_000 });
 		await device.open();
 		device.record("ecg", 250);
 		await device.stream.drained();

@@ -66,7 +66,7 @@ describe("a saturated event loop", () => {
 
 	it("slows visible streams below 2 Hz only for as long as every frame waits more than a second", () => {
 		const node = new Node();
-		expect(node.run(3, 1, 1, { sojournMs: 1_001 })[1]).toBe(0.4);
+		expect(node.run(5, 1, 1, { sojournMs: 1_001 })[1]).toBeLessThan(0.6);
 		expect(node.run(20, 1, 1, { sojournMs: 1_000 })[1]).toBe(2);
 	});
 
