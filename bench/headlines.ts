@@ -1,4 +1,4 @@
-import { RELEASES } from "./peers/releases.ts";
+import { PREVIOUS, RELEASES } from "./peers/releases.ts";
 import { OVERLOADS } from "./targets.ts";
 
 /** A key result of a benchmark. */
@@ -140,11 +140,11 @@ export const HEADLINES: readonly Headline[] = [
 		peer: "all modules off",
 	},
 	...OVERLOADS.flatMap((load) =>
-		["Sensocto 1.5"].map((peer) => ({
+		["focused", "visible"].map((level) => ({
 			of: "overload",
-			what: `focused age: ${load} of the needed CPU time`,
-			metric: `${load}: focused age, ratio to ${peer}`,
-			peer,
+			what: `age of ${level} values with 60 % of the needed CPU time: ${load}`,
+			metric: `${load} at 60 %: ${level} age, ratio to ${PREVIOUS}`,
+			peer: PREVIOUS,
 		})),
 	),
 	{

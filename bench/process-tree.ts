@@ -57,6 +57,13 @@ export function mainThreadMs(pid: number): number {
 	return Number.parseInt(readFileSync(`/proc/${pid}/schedstat`, "latin1"), 10) / 1e6;
 }
 
+/** Returns the CPU time of all threads of a process in ms, in steps of 10. @throws Error if the process has exited */
+export function allThreadsMs(pid: number): number {
+	const stat = readFileSync(`/proc/${pid}/stat`, "latin1");
+	const [userTicks, systemTicks] = stat.slice(stat.lastIndexOf(")")).split(" ").slice(12, 14);
+	return 10 * (Number(userTicks) + Number(systemTicks));
+}
+
 /** Returns how often the threads of a process have gone to sleep. Each of these sleeps ends with a wake-up. */
 export function sleepCount(pid: number): number {
 	const ofThread = (thread: string): number =>

@@ -35,13 +35,8 @@ const NO_FEWER: Target = { ...atLeast(1 / NOISE), isRelative: true };
 const ALL_DELIVERED: Targets = { "Sensocto undelivered": atMost(0) };
 const AS_FAST_AS_RELEASES = forEach(Object.keys(RELEASES), (release) => [`ratio to ${release}`, atLeast(1)]);
 
-/** The cases of `overload` with too little CPU time. */
-export const OVERLOADS: readonly string[] = [
-	"motion at 80 %",
-	"motion at 60 %",
-	"ECG at 80 %",
-	"ECG at 60 %",
-];
+/** The workloads of `overload` with a CPU limit. */
+export const OVERLOADS: readonly string[] = ["motion", "ECG", "ECG in a container"];
 
 /** The targets of each benchmark. */
 export const TARGETS: Readonly<Record<string, Targets>> = {
@@ -158,12 +153,14 @@ export const TARGETS: Readonly<Record<string, Targets>> = {
 	overload: {
 		"focused age, on / off": atMost(0.25),
 		...exact({ "all on: traffic": atMost(1.05) }),
-		...Object.fromEntries(
-			OVERLOADS.map((load) => [`${load}: focused age, ratio to Sensocto 1.5`, atMost(0.5)]),
-		),
-		...Object.fromEntries(OVERLOADS.map((load) => [`${load}: focused age, ratio to all off`, atMost(1)])),
-		"* at 120 %: focused age added by the modules": atMost(25),
-		"* at 120 %, all on: paused devices": atMost(0),
+		...exact({
+			"ECG, Sensocto: samples dropped": atMost(0),
+			[`ECG at 60 %: focused age, ratio to ${PREVIOUS}`]: atMost(1.5),
+			[`ECG at 60 %: visible age, ratio to ${PREVIOUS}`]: atMost(1 / 3),
+		}),
+		[`* at 120 %: focused age, ratio to ${PREVIOUS}`]: atMost(1),
+		[`* at 120 %: visible age, ratio to ${PREVIOUS}`]: atMost(1),
+		"* at 120 %, Sensocto: paused devices": atMost(0),
 	},
 	pacer: { sound: atMost(50), animation: atMost(50) },
 	people: { screen: NO_SLOWER, "all rows / list": atMost(8) },

@@ -1,26 +1,20 @@
 import { get } from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
+import { MINUTE_MS } from "@sensocto/protocol";
 import { BIO_MODULES } from "../../apps/server/src/bio/decision-log.ts";
 import { Unavailable } from "../benchmark.ts";
-import { mainThreadMs } from "../process-tree.ts";
 import { SensoctoServer } from "../sensocto-server.ts";
-import { Crowd, type CrowdReport, type Mix, START_MS } from "./crowd.ts";
+import { Crowd, type CrowdReport, type Mix } from "./crowd.ts";
 import { overrideLoad, switchOff } from "./switches.ts";
+import { type Limit, USED_MS } from "./throttle.ts";
 
-/** The first seconds of a load cost several times as much, until its code is compiled. */
-const WARM_UP = { minMs: START_MS + 5_000, checkMs: 2_000, maxChecks: 30, focusedMs: 300 } as const;
+/** The cost of an ECG rises for a minute, until its variability, its breathing estimate and its ring's eviction have started. */
+const WARM_UP = { minMs: MINUTE_MS, checkMs: 2_000, maxChecks: 30, focusedMs: 300 } as const;
 
-/** Covers the longest batch window twice. */
-const CALIBRATION_MS = 10_000;
+/** Covers the longest batch window three times. */
+const CALIBRATION_MS = 15_000;
 
 const REQUEST_INTERVAL_MS = 500;
-
-/** A version of the server, with or without its adaptive layer. */
-export interface Arm {
-	readonly checkout: string;
-	/** If false, the modules are off and the load level stays normal. */
-	readonly isAdaptive: boolean;
-}
 
 /** What the clients experience during one measurement. */
 export interface Sample extends CrowdReport {
@@ -28,11 +22,14 @@ export interface Sample extends CrowdReport {
 	readonly responseMs: number;
 }
 
+/** The shares of a core that a mix needs, without a limit and with the modules off. */
+export type Need = Readonly<Record<Limit["threads"], number>>;
+
 /** Runs a task on a new server and crowd, so that it inherits no backlog, load level or learned capacity. */
 export async function withCrowdedServer<T>(
-	{ checkout, isAdaptive }: Arm,
+	checkout: string,
 	mix: Mix,
-	task: (server: SensoctoServer, crowd: Crowd) => Promise<T>,
+	task: (server: SensoctoServer, crowd: Crowd, need: Need) => Promise<T>,
 ): Promise<T> {
 	const server = await SensoctoServer.start(
 		checkout,
@@ -46,8 +43,9 @@ export async function withCrowdedServer<T>(
 		await overrideLoad(server.port, "normal");
 		crowd = await Crowd.open(server.port, mix);
 		await warmUp(crowd);
-		if (isAdaptive) await Promise.all([switchOff(server.port, []), overrideLoad(server.port, null)]);
-		return await task(server, crowd);
+		const need = await measureNeed(server.pid);
+		await Promise.all([switchOff(server.port, []), overrideLoad(server.port, null)]);
+		return await task(server, crowd, need);
 	} finally {
 		crowd?.close();
 		await server.stop();
@@ -64,15 +62,13 @@ async function warmUp(crowd: Crowd): Promise<void> {
 	throw new Unavailable("the machine is too slow or too busy for the load, even without a limit");
 }
 
-/** Returns the share of a core that the main thread needs for a mix, without a limit and with the modules off. */
-export function measureNeed(checkout: string, mix: Mix): Promise<number> {
-	return withCrowdedServer({ checkout, isAdaptive: false }, mix, async ({ pid }) => {
-		// The need keeps falling for a while after the warm-up.
-		await sleep(CALIBRATION_MS);
-		const beforeMs = mainThreadMs(pid);
-		await sleep(CALIBRATION_MS);
-		return (mainThreadMs(pid) - beforeMs) / CALIBRATION_MS;
-	});
+async function measureNeed(pid: number): Promise<Need> {
+	const before = { main: USED_MS.main(pid), all: USED_MS.all(pid) };
+	await sleep(CALIBRATION_MS);
+	return {
+		main: (USED_MS.main(pid) - before.main) / CALIBRATION_MS,
+		all: (USED_MS.all(pid) - before.all) / CALIBRATION_MS,
+	};
 }
 
 export async function takeSample(

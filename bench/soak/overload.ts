@@ -6,37 +6,32 @@ import { MINUTE_MS } from "@sensocto/protocol";
 import { waitUntil } from "@sensocto/testkit";
 import { type Crowd, MIXES } from "../overload/crowd.ts";
 import { identityOf } from "../overload/crowd-device.ts";
-import {
-	describeSample,
-	measureNeed,
-	type Sample,
-	takeSample,
-	withCrowdedServer,
-} from "../overload/crowded-server.ts";
-import { whileThrottled } from "../overload/throttle.ts";
+import { describeSample, type Sample, takeSample, withCrowdedServer } from "../overload/crowded-server.ts";
+import { type Limit, whileThrottled } from "../overload/throttle.ts";
 import { processUsage } from "../process-tree.ts";
 import type { SensoctoServer } from "../sensocto-server.ts";
 import { median } from "../statistics.ts";
 import { api } from "./activities.ts";
 
-const USAGE = `npm run soak -- overload [--minutes N] [--share PERCENT] [--mix ECG|motion]
+const USAGE = `npm run soak -- overload [--minutes N] [--share PERCENT] [--mix ECG|motion] [--all-threads]
 
 Gives a server 60 % of the CPU time that a mix of the benchmark overload needs for N minutes (default 10), and then ends
-the limit. Fails if visible values, health checks or alarms fall behind, if memory keeps growing, if the server does not
-recover, or if a sample is neither stored nor counted as dropped.
+the limit. Fails if a sample is dropped, if visible values, health checks or alarms take 5 s, if memory keeps growing, or
+if the server does not recover. Below 60 %, samples may be dropped if they are counted, and delays may reach a minute.
 `;
 
 const OPTIONS = {
 	minutes: { type: "string", default: "10" },
 	share: { type: "string", default: "60" },
 	mix: { type: "string", default: "ECG" },
+	"all-threads": { type: "boolean", default: false },
 	help: { type: "boolean", default: false },
 } as const;
 
 const INTERVAL_MS = 20_000;
 
-/** The limit for visible values, health checks and alarms, in ms. */
-const MAX_DELAY_MS = 5_000;
+/** With at least this share of the needed CPU time, the server must keep up. */
+const KEEPS_UP_SHARE = 0.6;
 
 /** The limit for the memory of the last third of the overload, divided by that of the middle third. */
 const MAX_GROWTH = 1.2;
@@ -76,7 +71,8 @@ async function openAlarm(url: string, socket: SensoctoSocket): Promise<() => Pro
 async function soak(
 	server: SensoctoServer,
 	crowd: Crowd,
-	cores: number,
+	limit: Limit,
+	keepsUp: boolean,
 	durationMs: number,
 ): Promise<Record<string, boolean>> {
 	const url = `http://127.0.0.1:${server.port}`;
@@ -92,7 +88,7 @@ async function soak(
 	const overload = async (): Promise<void> => {
 		for (const end = Date.now() + durationMs; Date.now() < end; ) readings.push(await read());
 	};
-	await whileThrottled(server.pid, cores, overload, durationMs + 2 * MINUTE_MS);
+	await whileThrottled(server.pid, limit, overload, durationMs + 2 * MINUTE_MS);
 	console.log("The limit has ended.");
 	await sleep(2 * INTERVAL_MS);
 	const after = await read();
@@ -105,10 +101,12 @@ async function soak(
 	await socket.close();
 	const memory = readings.map(({ memoryMib }) => memoryMib);
 	const third = Math.ceil(memory.length / 3);
+	const maxDelayMs = keepsUp ? 5_000 : MINUTE_MS;
 	return {
-		"visible values keep up": readings.every(({ medium }) => medium.meanMs < MAX_DELAY_MS),
-		"health checks get through": readings.every(({ responseMs }) => responseMs < MAX_DELAY_MS),
-		"alarms get through": readings.every(({ alarmMs }) => alarmMs < MAX_DELAY_MS),
+		...(keepsUp && { "no sample is dropped": dropped === 0 }),
+		"visible values keep up": readings.every(({ medium }) => medium.meanMs < maxDelayMs),
+		"health checks get through": readings.every(({ responseMs }) => responseMs < maxDelayMs),
+		"alarms get through": readings.every(({ alarmMs }) => alarmMs < maxDelayMs),
 		"memory levels off": median(memory.slice(-third)) < MAX_GROWTH * median(memory.slice(-2 * third, -third)),
 		"the pauses end": after.paused === 0,
 		"every sample is stored or counted": missing === 0 && counted === dropped,
@@ -124,11 +122,11 @@ if (values.help || mix === undefined || !(durationMs >= MINUTE_MS && share > 0))
 	process.exit(values.help ? 0 : 64);
 }
 const checkout = join(import.meta.dirname, "..", "..");
-const need = await measureNeed(checkout, mix);
-console.log(`The load needs ${Math.round(100 * need)} % of a core.`);
-const verdicts = await withCrowdedServer({ checkout, isAdaptive: true }, mix, (server, crowd) =>
-	soak(server, crowd, share * need, durationMs),
-);
+const threads = values["all-threads"] ? "all" : "main";
+const verdicts = await withCrowdedServer(checkout, mix, (server, crowd, need) => {
+	console.log(`The load needs ${Math.round(100 * need[threads])} % of a core.`);
+	return soak(server, crowd, { cores: share * need[threads], threads }, share >= KEEPS_UP_SHARE, durationMs);
+});
 for (const [requirement, isMet] of Object.entries(verdicts))
 	console.log(`${requirement}: ${isMet ? "yes" : "NO"}`);
 process.exit(Object.values(verdicts).every(Boolean) ? 0 : 1);
