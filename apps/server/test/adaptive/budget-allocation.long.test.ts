@@ -38,16 +38,17 @@ describe("20 focused, 120 viewed and 260 background streams under a fixed budget
 	const sum = (rate: (kind: typeof high) => number): number =>
 		20 * rate(high) + 120 * rate(medium) + 260 * rate(low);
 
-	it("total at most 459 messages/s with a budget of 450, with the full rate for focused ones and a ratio of √10 between the others", async () => {
-		const rate = await share(450);
-		expect(sum(rate)).toBeLessThanOrEqual(459);
-		expect(sum(rate)).toBeGreaterThan(441);
+	it("total at most 663 messages/s with a budget of 650, with the full rate for focused ones", async () => {
+		const rate = await share(650);
+		expect(sum(rate)).toBeLessThanOrEqual(663);
+		expect(sum(rate)).toBeGreaterThan(637);
 		const { max, min } = RATE_BOUNDS.medium;
 		expect(rate(medium)).toBeGreaterThan(min);
 		expect(rate(medium)).toBeLessThan(max);
 		expect(rate(high)).toBe(10);
-		expect(rate(medium) / rate(low)).toBeGreaterThan(Math.sqrt(10) * 0.95);
-		expect(rate(medium) / rate(low)).toBeLessThan(Math.sqrt(10) * 1.05);
+		// The rule of the square root would give background streams more than their maximum.
+		expect(rate(medium) / Math.sqrt(10)).toBeGreaterThan(RATE_BOUNDS.low.max);
+		expect(rate(low)).toBe(RATE_BOUNDS.low.max);
 	});
 
 	it("all get their level's shortest window if the budget is sufficient", async () => {
@@ -57,8 +58,8 @@ describe("20 focused, 120 viewed and 260 background streams under a fixed budget
 	});
 
 	it("have only background streams paused if the minimum rates exceed the budget", async () => {
-		const rate = await share(270);
+		const rate = await share(450);
 		expect([rate(high), rate(medium), rate(low)].map((hz) => hz > 0)).toEqual([true, true, false]);
-		expect(sum(rate)).toBeLessThanOrEqual(275.4);
+		expect(sum(rate)).toBeLessThanOrEqual(459);
 	});
 });

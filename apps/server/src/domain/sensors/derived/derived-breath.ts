@@ -24,6 +24,11 @@ export class DerivedBreath implements Derivation {
 		this.#respiration = respiration;
 	}
 
+	/** The start of its values depends on the attribute's interval. */
+	get needsSingleSamples(): boolean {
+		return !this.#isEmitting;
+	}
+
 	process({ count, times, values }: SampleBlock, position: number, arrived: number): void {
 		const isLate = position + count !== this.#respiration.ring.head;
 		if (isLate) return;

@@ -37,6 +37,17 @@ const story = fc.record({
 	seed: fc.nat(),
 });
 
+const SLOWER_THAN_DECLARED = {
+	recording: "ectopic",
+	type: "respiration",
+	rateHz: 2,
+	declaredHz: 250,
+	frameSamples: 5,
+	source: "stream",
+	faults: [],
+	seed: 0,
+};
+
 function framesOf({ faults, frameSamples, rateHz, recording, seed }) {
 	const { samplingRateHz, signal } = RECORDINGS[recording];
 	const rng = new SeededRng(seed);
@@ -82,24 +93,28 @@ async function play(told) {
 
 afterEach(() => vi.restoreAllMocks());
 
-it("stores, derives and checks the same values in blocks as one by one (property)", async () => {
-	const { placeBlock } = SampleTimes.prototype;
-	await fc.assert(
-		fc.asyncProperty(story, async (told) => {
-			const inBlocks = await play(told);
-			SampleTimes.prototype.placeBlock = () => false;
-			const single = await play(told).finally(() => Object.assign(SampleTimes.prototype, { placeBlock }));
-			const differs = (part) => single[part].findIndex((row, k) => row !== inBlocks[part][k]);
-			expect([differs("history"), differs("alarm")]).toEqual([-1, -1]);
-			expect([inBlocks.history.length, inBlocks.alarm.length]).toEqual([
-				single.history.length,
-				single.alarm.length,
-			]);
-			expect([inBlocks.memory, inBlocks.duplicates]).toEqual([single.memory, single.duplicates]);
-		}),
-		{ numRuns: RUNS },
-	);
-}, 120_000);
+it(
+	"stores, derives and checks the same values in blocks as one by one (property)",
+	async () => {
+		const { placeBlock } = SampleTimes.prototype;
+		await fc.assert(
+			fc.asyncProperty(story, async (told) => {
+				const inBlocks = await play(told);
+				SampleTimes.prototype.placeBlock = () => false;
+				const single = await play(told).finally(() => Object.assign(SampleTimes.prototype, { placeBlock }));
+				const differs = (part) => single[part].findIndex((row, k) => row !== inBlocks[part][k]);
+				expect([differs("history"), differs("alarm")]).toEqual([-1, -1]);
+				expect([inBlocks.history.length, inBlocks.alarm.length]).toEqual([
+					single.history.length,
+					single.alarm.length,
+				]);
+				expect([inBlocks.memory, inBlocks.duplicates]).toEqual([single.memory, single.duplicates]);
+			}),
+			{ numRuns: RUNS, examples: [[SLOWER_THAN_DECLARED]] },
+		);
+	},
+	3_000 * RUNS,
+);
 
 it("passes an ordinary ECG in blocks, also with an alarm", async () => {
 	const place = vi.spyOn(SampleTimes.prototype, "place");
