@@ -173,7 +173,7 @@ export async function run({ log, root }: BenchContext): Promise<Result> {
 		notes: [
 			"At critical load, the controller targets a pressure of 0.72 instead of 0.75, because the critical level ends only below 0.77.",
 			"While no stream is throttled, the budget stays at its upper limit, or at the current demand when pressure rises. It never falls below the traffic that the base batch windows produce anyway.",
-			"The weighted age depends on the size of the load steps. Its target applies to steps of 0.45 and 0.55 of the server's capacity, where multipliers are overloaded a seventh of the time.",
+			"The weighted age depends on the size of the load steps. Its target applies to steps of 0.45 and 0.55 of the server's capacity, where the server is overloaded a seventh of the time.",
 			"Multipliers run the server at full capacity. Values are fresher while that capacity is just sufficient, and seconds old when it is not.",
 			"In the trace of recorded visitors, other work alone saturates the server. Without spare capacity, the budget keeps sensors at their minimum rates.",
 		],

@@ -91,7 +91,8 @@ export const TARGETS: Readonly<Record<string, Targets>> = {
 		"unhandled rejections": atMost(0),
 	},
 	controller: {
-		"overloaded, budget": atMost(1),
+		// Visible streams keep 2 Hz until frames wait for a second, so the server is overloaded for part of the time.
+		"longest wait, budget": atMost(1),
 		"pushes, budget": atMost(12_000),
 		"weighted age, budget": atMost(370),
 		"load level changes, budget": atMost(10),

@@ -70,7 +70,7 @@ test("samples dropped under server load appear as a gap with that reason", async
 	await expect.poll(() => sensor.stream.config.paused).toBe(true);
 	await expect.poll(() => sensor.stream.pendingSamples).toBeGreaterThan(40);
 	const now = Date.now();
-	for (let k = 10_000; k > 0; k--) sensor.record("level", k, now - k);
+	for (let k = 10_000; k > 0; k--) sensor.record("level", { value: k }, now - k);
 	await platform.setLoad("normal");
 	await expect.poll(() => sensor.stream.config.paused).toBe(false);
 	const resumedAt = Date.now();
