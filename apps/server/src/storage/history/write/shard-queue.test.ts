@@ -1,3 +1,4 @@
+import fc from "fast-check";
 import { describe, expect, it, vi } from "vitest";
 import { HISTORY } from "../history-limits.ts";
 import type { SeriesDescriptor } from "./descriptors.ts";
@@ -55,6 +56,33 @@ describe("ShardQueue", () => {
 		const remaining = rows.filter(({ series }) => series.descriptor.attributeId === "ecg");
 		expect(remaining[0]!.t0).toBe(queue.dropped);
 		expect(queue.depth).toBe(10 * HISTORY.chunkSamples + 1 + 2 - queue.dropped);
+	});
+
+	it("gets the same rows from blocks as from single samples", () => {
+		const block = fc.array(fc.tuple(fc.constantFrom(1, 4, 4, 5, 900), fc.float({ noNaN: true })), {
+			minLength: 1,
+			maxLength: 700,
+			size: "max",
+		});
+		// The start lies shortly before a full hour, where a chunk ends.
+		const start = fc.integer({ min: 3_500_000, max: 3_600_000 });
+		fc.assert(
+			fc.property(start, fc.array(block, { minLength: 1 }), (start, blocks) => {
+				const queues = [new ShardQueue(report), new ShardQueue(report)];
+				const [whole, single] = queues.map((queue) => sensorOn(queue).series(waveform));
+				let time = start;
+				for (const samples of blocks) {
+					const times = Float64Array.from(samples, ([gapMs]) => (time += gapMs));
+					const values = Float64Array.from(samples, ([, value]) => value);
+					whole.appendBlock(times, values, times.length, time);
+					for (const [k, t] of times.entries()) single.append(t, values[k], time);
+				}
+				expect(queues[0].depth).toBe(queues[1].depth);
+				const [actual, expected] = queues.map((queue) => queue.take().rows.map(({ series, ...row }) => row));
+				expect(actual).toEqual(expected);
+			}),
+			{ numRuns: 40 },
+		);
 	});
 
 	it("encodes JSON samples as rows before they fill the heap, regardless of the number of series", () => {
