@@ -2,10 +2,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { benchmarksPage, fillTemplate, readmePage } from "./benchmarks-page.ts";
-import { HEADLINES, isKey, README_HEADLINES } from "./headlines.ts";
-import { RELEASE_BENCHMARKS } from "./release.ts";
-import { readResults, type StoredResult } from "./result-file.ts";
-import { detailSections, headlineTable, metricOf, summaryTable, withMisses } from "./table.ts";
+import type { StoredResult } from "./result-file.ts";
+import { detailSections } from "./table.ts";
 
 const root = join(import.meta.dirname, "..");
 
@@ -36,77 +34,32 @@ const joinRoom: StoredResult = {
 		loaded: { value: 310, unit: "kB" },
 	},
 };
-const firstValue = { of: "join-room", what: "first value", metric: "first live value" };
-const rowsOf = (table: string): string[] => table.split("\n").slice(2);
 
 describe("docs/benchmarks.md", () => {
 	it("matches the output of `npm run bench -- --table`", () => {
 		expect(readFileSync(join(root, "docs", "benchmarks.md"), "utf8")).toBe(benchmarksPage(root));
 	});
 
-	it("has a headline for every benchmark", () => {
-		const listed = new Set(HEADLINES.map(({ of }) => of));
-		expect(readResults(root).map(({ name }) => name)).toEqual([...listed].sort());
+	it("has the same results as the README, which includes a comparison that Sensocto loses", () => {
+		const readme = readFileSync(join(root, "README.md"), "utf8");
+		expect(readme).toBe(readmePage(root));
+		expect(readme).toContain("× worse");
 	});
 
-	it("starts with a short table of results that each release measures", () => {
-		const key = HEADLINES.filter(isKey);
-		expect(key.length).toBeLessThanOrEqual(12);
-		expect(RELEASE_BENCHMARKS).toEqual(expect.arrayContaining([...new Set(key.map(({ of }) => of))]));
+	it.each([
+		["gain", 4, 2, 5, "4 × better (2 to 5)"],
+		["gain", 0.8, 0.5, 1.25, "1.3 × worse (0.8 to 2)"],
+		["cost", 0.25, 0.2, 0.5, "4 × better (2 to 5)"],
+		["cost", 4, 2, 5, "4 × worse (2 to 5)"],
+		["rate", 2.86, 2, 3, "350 000"],
+	])("formats a %s of %d, from %d to %d, as %s", (format, value, min, max, text) => {
+		const metrics = { x: { value, unit: "", range: { min, max } } };
+		expect(fillTemplate(`{{${format} of fan: x}}`, [{ ...result, metrics }])).toBe(text);
 	});
 
-	it("shows the version, and leaves out what repeats the row above", () => {
-		const table = headlineTable(
-			[result],
-			[
-				{ of: "fan", what: "fans", metric: "ratio", peer: "NATS" },
-				{ of: "fan", what: "fans", metric: "a: b", peer: "ws" },
-				{ of: "fan", what: "cost", metric: "cost" },
-			],
-		);
-		expect(rowsOf(table)).toEqual([
-			"| fans | **1.5 ×** NATS | none | [`fan`](../bench/results/fan.json) 1.3.0 |",
-			"|  | **3 B** against ws | none |  |",
-			"| cost | **12 000 µs** | none |  |",
-		]);
-	});
-
-	it("shows each target with its verdict, and adds a missed one that has no headline", () => {
-		const [first, second] = rowsOf(headlineTable([joinRoom], withMisses([joinRoom], [firstValue])));
-		expect(first).toContain("| first value | **900 ms**; 0.9 × Sensocto 1.2 | ≤ 1.2 × previous: met |");
-		expect(second).toBe("| loaded | **310 kB** | ≤ 300 kB: missed |  |");
-	});
-
-	it("ignores a stored verdict, which may belong to an earlier target", () => {
-		const metrics = { "first live value": { value: 900, unit: "ms" } };
-		const table = headlineTable([{ ...joinRoom, outcome: "met", metrics }], [firstValue]);
-		expect(table).toContain("| **900 ms** | ≤ 1.2 × previous: not measured |");
-	});
-
-	it("gives no verdict on a result that began on a busy machine", () => {
-		const machine = { ...joinRoom.machine, loadBefore: 10 };
-		expect(headlineTable([{ ...joinRoom, machine }], [firstValue])).toContain(
-			"; unreliable, because the machine was busy | ≤ 1.2 × previous |",
-		);
-	});
-
-	it("has the same results as the README, which states whether higher is better", () => {
-		expect(readFileSync(join(root, "README.md"), "utf8")).toBe(readmePage(root));
-		const headline = { of: "fan", what: "fans", metric: "ratio", peer: "NATS", better: "higher" } as const;
-		expect(summaryTable([result], [headline]).split("\n").slice(2)).toEqual([
-			"| fans | **1.5 ×** NATS | none | higher |",
-		]);
-	});
-
-	it("gives the README at most six rows, including a comparison that Sensocto loses", () => {
-		const results = readResults(root);
-		const lost = README_HEADLINES.filter(({ better, metric, of }) => {
-			const { unit, value } = metricOf(results, of, metric);
-			const isRatio = unit === "" || unit === "×";
-			return isRatio && (better === "higher" ? value < 1 : value > 1);
-		});
-		expect(README_HEADLINES.length).toBeLessThanOrEqual(6);
-		expect(lost).not.toEqual([]);
+	it("names the versions of the results that it shows", () => {
+		const results = [result, { ...joinRoom, version: "1.2.0" }];
+		expect(fillTemplate("{{versions}}: {{fan: ratio}}", results)).toBe("1.3.0: 1.5");
 	});
 
 	it("fills in results with their units and rejects unknown ones", () => {

@@ -2,7 +2,6 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import type { Result } from "./benchmark.ts";
-import { HEADLINES } from "./headlines.ts";
 import { judge, withPrevious } from "./judge.ts";
 import { describeMachine } from "./machine.ts";
 import { PREVIOUS } from "./peers/releases.ts";
@@ -20,10 +19,9 @@ it("has targets for every benchmark", () => {
 	for (const file of files) expect(Object.keys(TARGETS)).toContain(file.replace(".bench.ts", ""));
 });
 
-it("has a stored metric for every target and headline, except for a comparison with the newest release", () => {
+it("has a stored metric for every target, except for a comparison with the newest release", () => {
 	for (const { metrics, name } of readResults(join(import.meta.dirname, ".."))) {
-		const shown = HEADLINES.filter(({ of }) => of === name).map(({ metric }) => metric);
-		const absent = [...judge(name, metrics).keys(), ...shown].filter(
+		const absent = [...judge(name, metrics).keys()].filter(
 			(metric) => !(metric in metrics) && !metric.endsWith(PREVIOUS),
 		);
 		expect(absent, name).toEqual([]);

@@ -1,11 +1,12 @@
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { README_HEADLINES } from "./headlines.ts";
+import { citedBenchmarks, readTemplate } from "./benchmarks-page.ts";
 import { needsPrevious, withPrevious } from "./judge.ts";
-import { pendingBenchmarks, RELEASE_BENCHMARKS } from "./release.ts";
+import { pendingBenchmarks, RELEASE_BENCHMARKS, RELEASE_RESULTS } from "./release.ts";
 import { readResults, type StoredResult } from "./result-file.ts";
 
-const results = readResults(join(import.meta.dirname, ".."));
+const root = join(import.meta.dirname, "..");
+const results = readResults(root);
 
 const alone: StoredResult = {
 	...results.find(({ name }) => name === "start")!,
@@ -23,19 +24,22 @@ function expectedDurationS({ durationS, metrics, name }: StoredResult): number {
 	return needsPrevious(name) && !hasPrevious ? 2 * durationS : durationS;
 }
 
-it("runs the benchmarks of a release in an hour", () => {
+it("runs the benchmarks of a release in 100 minutes", () => {
 	const required = results.filter(({ name }) => RELEASE_BENCHMARKS.includes(name));
 	expect(required).toHaveLength(RELEASE_BENCHMARKS.length);
-	expect(required.reduce((sum, result) => sum + expectedDurationS(result), 0)).toBeLessThanOrEqual(3_600);
+	expect(required.reduce((sum, result) => sum + expectedDurationS(result), 0)).toBeLessThanOrEqual(6_000);
 });
 
-it("measures the README's results for each release", () => {
-	for (const { of } of README_HEADLINES) expect(RELEASE_BENCHMARKS).toContain(of);
-});
+it.each(["benchmarks", "readme"] as const)(
+	"measures the results of %s.template.md for each release",
+	(name) => {
+		expect(RELEASE_RESULTS).toEqual(expect.arrayContaining(citedBenchmarks(readTemplate(root, name))));
+	},
+);
 
 it("requires only the benchmarks of a release", () => {
 	expect(pendingBenchmarks(results, "0.1.0")).toEqual(
-		RELEASE_BENCHMARKS.map((name) => `${name}: has not run on 0.1.0`),
+		RELEASE_RESULTS.map((name) => `${name}: has not run on 0.1.0`),
 	);
 });
 

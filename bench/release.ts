@@ -2,15 +2,23 @@ import { judge } from "./judge.ts";
 import { busyReason } from "./machine.ts";
 import type { StoredResult } from "./result-file.ts";
 
-/** The benchmarks that each release runs. They must fit into an hour, and the others run on demand. */
+/** The benchmarks that each release runs. The manual publishes no others, which run on demand. */
 export const RELEASE_BENCHMARKS: readonly string[] = [
 	"alarms",
 	"attention-saves",
 	"city-1000x50",
+	"cluster-city",
+	"fan-1-100",
+	"fanin-1000",
 	"history-peers",
 	"history-size",
+	"hold-5000",
 	"join-room",
+	"modules",
+	"overload",
 	"people",
+	"pipe-1-1",
+	"real-frames",
 	"report",
 	"room-100x20",
 	"signals",
@@ -19,9 +27,12 @@ export const RELEASE_BENCHMARKS: readonly string[] = [
 	"wire-ecg",
 ];
 
-/** Returns the release benchmarks that must run for a version, each with the reason. A missed target is no such reason. */
+/** The results that each release needs. A soak has its own command. */
+export const RELEASE_RESULTS: readonly string[] = [...RELEASE_BENCHMARKS, "cluster-soak"];
+
+/** Returns the benchmarks that must run for a version, each with the reason. A missed target is no such reason. */
 export function pendingBenchmarks(results: readonly StoredResult[], version: string): string[] {
-	return RELEASE_BENCHMARKS.flatMap((name) => {
+	return RELEASE_RESULTS.flatMap((name) => {
 		const reason = whyPending(
 			results.find((result) => result.name === name),
 			version,

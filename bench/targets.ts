@@ -35,9 +35,6 @@ const NO_FEWER: Target = { ...atLeast(1 / NOISE), isRelative: true };
 const ALL_DELIVERED: Targets = { "Sensocto undelivered": atMost(0) };
 const AS_FAST_AS_RELEASES = forEach(Object.keys(RELEASES), (release) => [`ratio to ${release}`, atLeast(1)]);
 
-/** The workloads of `overload` with a CPU limit. */
-export const OVERLOADS: readonly string[] = ["motion", "ECG", "ECG in a container"];
-
 /** The targets of each benchmark. */
 export const TARGETS: Readonly<Record<string, Targets>> = {
 	"adaptive-cost": { "modules, by profile": NO_SLOWER, "load monitor*": NO_SLOWER },

@@ -22,6 +22,8 @@ if (process.exitCode === 1)
 
 const pending = pendingBenchmarks(readResults(join(import.meta.dirname, "..")), manifest.version);
 if (pending.length > 0) {
-	console.error(`\n${pending.join("\n")}\nRun these benchmarks with \`npm run bench -- --release\`.`);
+	console.error(
+		`\n${pending.join("\n")}\nRun these benchmarks with \`npm run bench -- --release\`, and a soak with \`npm run soak\`.`,
+	);
 	process.exitCode = 1;
 }
