@@ -29,6 +29,21 @@ const SEND_TIME_MS = 10_000;
  *    server.
  * 5. Plain numbers are sent as columns if the reply to the latest join indicates that the server supports them.
  * 6. The send time precedes the first batch after a join, and then a batch every 10 s.
+ *
+ * @example
+ * ```ts
+ * const stream = new SensorStream(socket, {
+ *   sensorId: "greenhouse-1",
+ *   sensorName: "Greenhouse",
+ *   sensorType: "climate",
+ *   connectorId: "greenhouse",
+ *   connectorName: "Greenhouse gateway",
+ *   connectorType: "typescript",
+ *   attributes: { temperature: { attribute_type: "temperature", sampling_rate: 1, unit: "°C" } },
+ * });
+ * await stream.open();
+ * stream.record("temperature", 21.5, Date.now());
+ * ```
  */
 export class SensorStream {
 	readonly identity: SensorIdentity;

@@ -49,6 +49,13 @@ const RECONNECTING = "reconnecting";
  * 2. Only `close()` or a normal closure (code 1000) by the server closes it permanently.
  * 3. The connection counts as lost if a heartbeat gets no reply within 30 s, or sooner if it is being watched.
  * 4. If WebSockets are blocked, server-sent events and HTTP requests carry the same frames.
+ *
+ * @example
+ * ```ts
+ * const socket = new SensoctoSocket("http://127.0.0.1:4000", { params: { token } });
+ * socket.onState((state) => console.log(state));
+ * socket.connect();
+ * ```
  */
 export class SensoctoSocket {
 	readonly clock: ClientClock;

@@ -65,6 +65,15 @@ export interface AttentionChange {
  * 2. Each attention message has a higher epoch than the previous one.
  * 3. Every 20 s, a heartbeat renews the leases and carries their hash. If the server's set differs, the client
  *    resends the full set.
+ *
+ * @example
+ * ```ts
+ * const viewer = new ViewerSession(socket, { viewId: crypto.randomUUID(), encoding: "columns" });
+ * await viewer.open();
+ * await viewer.stream("greenhouse-1", "temperature", { seedMs: 60_000 }, ({ times, values }) => {
+ *   console.log(times.at(-1), values.at(-1));
+ * });
+ * ```
  */
 export class ViewerSession<E extends ViewerEncoding = "rows"> {
 	readonly #channel: Channel;

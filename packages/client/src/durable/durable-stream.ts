@@ -43,6 +43,15 @@ export interface DurableOptions extends SendTimeOptions {
  * 5. With a `storage`, a batch is sent only after a state that contains it has been saved.
  * 6. While the server's database is down, the stream keeps sending. On overflow, it first frees the samples that the server
  *    has received. If the server then loses them, `lostSamples` counts them and `onProblem` reports a `conflict`.
+ *
+ * @example
+ * ```ts
+ * const stream = new DurableStream(socket, identity); // the same identity as for a SensorStream
+ * stream.onLost((lost) => console.warn("permanently lost:", lost));
+ * await stream.open();
+ * stream.record("ecg", 0.42, Date.now());
+ * await stream.drained(); // The server has stored the sample.
+ * ```
  */
 export class DurableStream {
 	readonly identity: SensorIdentity;

@@ -30,6 +30,14 @@ export interface JoinOptions {
  * Sends the requests of a participant in a room's sessions. A web page can send them only to its own origin.
  *
  * A rejected request throws a {@link SensoctoError}.
+ *
+ * @example
+ * ```ts
+ * const api = await new SensoctoApi("http://127.0.0.1:4000").signInAsGuest("Ada", roomCode);
+ * const room = await api.joinRoom(roomCode);
+ * const stream = await api.sharing(identity, room).start(socket);
+ * stream.record("heartrate", 62, Date.now());
+ * ```
  */
 export class SensoctoApi {
 	readonly #server: RestServer;
