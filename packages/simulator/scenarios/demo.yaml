@@ -10,7 +10,7 @@ defaults:
   person: { breathing_rate: 12, breathing_rate_spread: 1.5, heart_rate_spread: 7, variability: 1.15 }
 connectors:
   - id: demo-recordings
-    name: PhysioNet
+    name: Recordings
     sensors:
       - id: demo-mitdb-208
         name: MIT-BIH record 208

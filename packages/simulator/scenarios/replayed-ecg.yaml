@@ -3,7 +3,7 @@ title: Replayed ECG
 description: Recorded electrocardiograms at their own rates, in a loop, with the attribution of their databases.
 connectors:
   - id: replayed-ecg
-    name: PhysioNet
+    name: Recordings
     sensors:
       - id: replayed-mitdb-208
         name: MIT-BIH 208

@@ -64,7 +64,10 @@ it("uses the owner's type and unit, like the history and an export", async () =>
 	const path = "/api/sensors/probe/attributes/level";
 
 	expect(file.body).toContain("1/min");
-	expect(await owner.ok("GET", `${path}/statistics?${DAY}`)).toMatchObject({ unit: "1/min", max_gap_s: 60 });
+	expect(await owner.ok("GET", `${path}/statistics?${DAY}`)).toMatchObject({
+		unit: "1/min",
+		max_gap_s: 7_200,
+	});
 	expect(await owner.ok("GET", `${path}/history?from=0&neighbours=true`)).toMatchObject({
 		attribute_type: "heartrate",
 		unit: "1/min",

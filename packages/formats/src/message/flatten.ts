@@ -95,7 +95,8 @@ export class Flattener {
 	/** Reads an object. */
 	record(record: JsonRecord, outer: Scope, { labels = [], place, used = [] }: Placement): void {
 		const point = readPoint(record);
-		if (point !== undefined && !isOffGlobe(point)) return this.#store(positionIn(outer), point);
+		if (point !== undefined && !(outer.sensor.rules.positionsOnGlobe && isOffGlobe(point)))
+			return this.#store(positionIn(outer), point);
 		const rest = new Map(Object.entries(record));
 		if (isFeature(record)) rest.delete("type");
 		const special = Object.keys(record).filter((key) => roleOf(key, record[key]) !== undefined);
@@ -383,7 +384,7 @@ export class Flattener {
 			? typeByValue(named, value)
 			: typeOfAttribute(inferredAttribute(scope.position.key, value));
 		if (type === STRUCTURED || hasField(value, isSecret)) return undefined;
-		if (type.type === "geolocation" && isOffGlobe(value)) {
+		if (type.type === "geolocation" && scope.sensor.rules.positionsOnGlobe && isOffGlobe(value)) {
 			const { name } = scope.position;
 			scope.sensor.misfit(
 				name,

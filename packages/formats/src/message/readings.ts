@@ -298,8 +298,8 @@ export class SensorReadings {
 				);
 			return undefined;
 		}
-		// An earlier release may have given this device's only unit the wrong label, and alarms depend on the signal.
-		if (isDefault && !this.rules.separateUnits && relateUnits(stated, unit) !== "different") {
+		// Earlier releases stored these values in the signal, and alarms depend on it. The units may be two names for one.
+		if (!this.rules.separateUnits && relateUnits(stated, unit) !== "different") {
 			this.misfit(name, phrase`"${name}" is labelled ${unit}, but the device states ${stated}.`, stated);
 			return undefined;
 		}

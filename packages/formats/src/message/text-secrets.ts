@@ -7,7 +7,7 @@ const CREDENTIAL_NAME = /(?:pass(?:key|word|wd|phrase)|apikey|accesstoken)$/;
 const PASSWORD_PARAMETER = /^(?:pass|pwd)$/i;
 
 /** Further names of a key in a URL. Home Assistant signs a path with `authSig`. */
-const KEY_PARAMETER = /(?:key|sig|signature|jwt)$/i;
+const KEY_PARAMETER = /^(?:key|sig|authsig|jwt)$|signature$/i;
 
 const PARAMETER = /([?&#]([\w-]{1,40})=)([^?&#\s"']+)/g;
 

@@ -50,6 +50,8 @@ const SINCE = {
 	varyingTimes: "1.7",
 	/** The coordinates of a table form a position even if their unit is stated. */
 	statedDegrees: "1.7",
+	/** Coordinates outside the range of degrees are separate numbers, and no position. */
+	positionsOnGlobe: "1.7",
 } as const satisfies Record<string, Release>;
 
 /**

@@ -1,5 +1,5 @@
 import { phrase } from "@sensocto/protocol";
-import { isClockTick } from "../block-builder.ts";
+import { BLOCK_SAMPLES, isClockTick } from "../block-builder.ts";
 import { needsOption } from "../unreadable.ts";
 
 /** Number of leading rows that are examined. */
@@ -11,11 +11,13 @@ const CROWD = 10;
 /** Number of times that count as a few. */
 const FEW = 10;
 
-/** Detects a table whose guessed time column would put most rows on the same few times. */
+/** Detects a table whose guessed time column would put most rows on the same few times, where they would overwrite each other. */
 export class CrowdedTimes {
 	readonly #file: string;
 	readonly #counts = new Map<number, number>();
 	#rows = 0;
+	#lastTime = Number.NaN;
+	#mayOverwrite = false;
 
 	constructor(file: string) {
 		this.#file = file;
@@ -24,12 +26,17 @@ export class CrowdedTimes {
 	/** Counts a row. Returns true for the last one that is examined. */
 	add(time: number): boolean {
 		if (this.#rows === MAX_ROWS) return false;
-		this.#counts.set(time, (this.#counts.get(time) ?? 0) + 1);
+		const earlier = this.#counts.get(time) ?? 0;
+		// Consecutive rows with one timestamp get unique times within their block.
+		if (earlier >= (time === this.#lastTime ? BLOCK_SAMPLES : 1)) this.#mayOverwrite = true;
+		this.#counts.set(time, earlier + 1);
+		this.#lastTime = time;
 		return ++this.#rows === MAX_ROWS;
 	}
 
 	/** @throws SensoctoError `unreadable_file` if the user must confirm the times */
 	check(series: number): void {
+		if (!this.#mayOverwrite) return;
 		const crowded = [...this.#counts]
 			.filter(([, count]) => count >= CROWD * series)
 			.sort(([a], [b]) => a - b);

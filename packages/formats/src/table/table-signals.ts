@@ -167,8 +167,7 @@ function singleTaker(column: ValueColumn, signal: Signal, number: ReadNumber): R
 			if (value === undefined) return cell;
 			const beside = unitIndex === undefined ? undefined : cells[unitIndex]?.trim();
 			const stated = signal.unit !== null && mayHaveUnit(cell) ? unitInCell(cell) : beside || undefined;
-			if (stated !== undefined && areIncompatible(stated, signal.unit!) && isDefiniteUnit(signal.unit!))
-				return cell;
+			if (stated !== undefined && contradictsHeader(stated, signal.unit!)) return cell;
 			// "NaN" is a stored gap and is preserved. Other missing-value markers produce no sample.
 			if (!Number.isNaN(value) || cell === "NaN")
 				builder.pushNumber(time, inUnit(value, stated, signal.unit));
@@ -176,6 +175,10 @@ function singleTaker(column: ValueColumn, signal: Signal, number: ReadNumber): R
 		},
 	};
 }
+
+/** Returns whether a cell's unit is certainly not its column's. A cell may shorten that, as `20°` does for °C. */
+const contradictsHeader = (stated: string, header: string): boolean =>
+	!header.startsWith(stated) && areIncompatible(stated, header) && isDefiniteUnit(header);
 
 /** Nearly all cells end with a digit, and need no search for a unit. */
 const mayHaveUnit = (cell: string): boolean => cell.charCodeAt(cell.length - 1) > 57 || cell.endsWith("%");

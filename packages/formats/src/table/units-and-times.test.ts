@@ -84,6 +84,12 @@ describe("a position", () => {
 	});
 });
 
+it("reads a cell that shortens the unit of its column", async () => {
+	expect((await read(["time,temp [°C]", ...range(4, (at) => `${START_S + at},2${at}°`)])).times).toHaveLength(
+		4,
+	);
+});
+
 describe("the time of a table", () => {
 	it.each([2_147_483_647, START_S, 0])("is not a column that is always %d", async (constant) => {
 		const rows = range(50, (at) => `${at * 4},${at},${constant}`);
@@ -98,9 +104,9 @@ describe("the time of a table", () => {
 	});
 
 	it.each([
-		["one time", 40, () => START_S],
+		["one time", 5_000, () => START_S],
 		["three days", 12_000, (at) => START_S + (at % 3) * 86_400],
-		["a placeholder in most rows", 100, (at) => (at < 70 ? START_S : START_S + 3_600 + at)],
+		["a placeholder in most rows", 100, (at) => (at % 10 < 7 ? START_S : START_S + 3_600 + at)],
 	])("must be confirmed if it has %s", async (_, count, timeOf) => {
 		const lines = ["timestamp,v", ...range(count, (at) => `${timeOf(at)},${at}`)];
 		const { error, table } = await surveyFiles([fileOf("log.csv", lines.join("\n"))], {}, NOW);
@@ -108,6 +114,14 @@ describe("the time of a table", () => {
 		const recipe = { version: 1, time: { fields: table.recipe.time.fields } } as const;
 		expect((await read(lines, { recipe })).times).toHaveLength(count);
 		expect((await read(lines, { rateHz: 10 })).times).toHaveLength(count);
+	});
+
+	it.each([
+		["ten rows every 10 s", (at) => START_S + Math.floor(at / 10) * 10],
+		["one time", () => START_S],
+	])("needs no confirmation for %s, because no row is lost", async (_, timeOf) => {
+		const rows = range(120, (at) => `${timeOf(at)},${at}`);
+		expect(new Set((await read(["timestamp,v", ...rows])).times).size).toBe(120);
 	});
 
 	it.each([1, 60])("may come from a clock that ticks every %d s", async (tick) => {

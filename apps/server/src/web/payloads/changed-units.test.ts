@@ -26,6 +26,14 @@ describe("a stated percentage", () => {
 });
 
 describe("a value in another unit", () => {
+	it("stays in the signal of an earlier release, if the units may be the same", async () => {
+		const device = new TestDevice();
+		device.recipes.set("a", OLD);
+		const bodies = ["lpm", "L/min"].map((unit, value) => ({ flow: { value, unit } }));
+		expect(await sent("/a", bodies, device)).toEqual(["flow lpm [0,1]"]);
+		expect(device.misfits).toEqual([expect.stringContaining("the device states L/min")]);
+	});
+
 	it.each([
 		["L", "gal"],
 		["MB", "GiB"],
@@ -197,6 +205,13 @@ describe("a position", () => {
 			expect(JSON.stringify(device.signals)).toMatch(/304\.8|"ft",\[1000\]/);
 		},
 	);
+
+	it("stays one signal in a sensor of an earlier release, whatever its latitude", async () => {
+		const device = new TestDevice();
+		device.recipes.set("a", OLD);
+		await device.send("/a", { gps: { lat: 105_000_000, lon: 205_000_000 } });
+		expect(device.signals.map(([, id]) => id)).toEqual(["gps"]);
+	});
 
 	it("is stored as numbers if its latitude is out of range", async () => {
 		const device = new TestDevice();

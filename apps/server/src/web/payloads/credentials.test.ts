@@ -34,6 +34,7 @@ describe("credentials in line protocol", () => {
 
 	it.each([
 		"https://a.example/?key=abc123",
+		"https://a.example/?cachekey=0123456789abcdef2",
 		"GET /chart?key=living_room_CO2_level&size=2",
 		"/chart?key=livingRoomCO2Level",
 		"/search?key=Living%20room%20temperature",

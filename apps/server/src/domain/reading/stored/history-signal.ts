@@ -102,7 +102,9 @@ export class HistorySignal implements Signal {
 			if (series === undefined) return undefined;
 			const index = indexOfField(series, name);
 			const reader = new MinuteReader(client, obtain, series, index);
-			return { result: await compute(this.#readableMinutes(reader, fieldOf(this.#asGiven(series), index))) };
+			// The type sets the default maximum gap, which the owner's label must not shorten.
+			const field = fieldOf({ ...series, unit: this.#asGiven(series).unit }, index);
+			return { result: await compute(this.#readableMinutes(reader, field)) };
 		});
 		// An error inside the snapshot would cost its connection.
 		if (run === undefined) throw this.#notFound();
