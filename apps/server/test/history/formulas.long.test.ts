@@ -164,7 +164,7 @@ it("has no values, and gives the reason, while an input is unshared, relabelled 
 
 	await ben.ok("PATCH", `/api/sensors/bens/rooms/${room.id}`, { paused: true });
 	await ben.feed("bens", { temperature: 777 });
-	await expect.poll(alarm, WITHIN).toMatchObject({ status: { state: "cannot_check" } });
+	await expect.poll(alarm, WITHIN).toMatchObject({ status: { state: "cannot_check", reason: "not_shared" } });
 	await ben.ok("PATCH", `/api/sensors/bens/rooms/${room.id}`, { paused: false });
 	await ben.feed("bens", { temperature: 22 });
 	await expect.poll(viewer.last, WITHIN).toBe(22);

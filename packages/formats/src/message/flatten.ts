@@ -114,7 +114,11 @@ export class Flattener {
 			const isShared = valueKey !== undefined || !outer.sensor.rules.impliedUnits;
 			if (isShared || ![...rest.keys()].some((key) => isMeasuredIn(stated, key))) unit = stated;
 		}
-		const units = unitsIn(record, outer.units);
+		const units = unitsIn(
+			record,
+			outer.units,
+			(key) => this.#known(outer, position.child(key))?.shape === "structured",
+		);
 		const scope = { ...outer, position, unit, units, time, record };
 
 		let hasEnvelope: boolean | undefined;

@@ -11,7 +11,11 @@ export type StatedUnit = readonly [subject: string, unit: string];
 const subjectOf = cached((key) => /^(?!.*display)(.*?)(?:units?|uom|(?<=temp)scale)$/.exec(plainName(key)));
 
 /** Adds the units that a record states, as in `temp_unit`, `unit` or `units: {temp: "F"}`, to those of the outer records. */
-export function unitsIn(record: JsonRecord, outer: readonly StatedUnit[] = []): readonly StatedUnit[] {
+export function unitsIn(
+	record: JsonRecord,
+	outer: readonly StatedUnit[] = [],
+	isStoredAsSent: (key: string) => boolean = () => false,
+): readonly StatedUnit[] {
 	const own: StatedUnit[] = [];
 	const add = (subject: string, unit: unknown): void => {
 		if (unit === "imperial") own.push([subject, "°F"], [subject, "mph"]);
@@ -27,7 +31,9 @@ export function unitsIn(record: JsonRecord, outer: readonly StatedUnit[] = []): 
 		else add(subject, value);
 		const owner =
 			key.length <= 5 && subject === "" && typeof value === "string" ? ownerOfUnit(record, value) : undefined;
-		if (owner !== undefined) add(plainName(owner), value);
+		// A signal that stores values as they are sent would get an object in place of the number.
+		const isDefault = owner !== undefined && typeNamed(owner)?.unit === value;
+		if (owner !== undefined && !(isDefault && isStoredAsSent(owner))) add(plainName(owner), value);
 	}
 	return own.length === 0 ? outer : [...own, ...outer].slice(0, MAX_STATED);
 }

@@ -1,6 +1,9 @@
 import type { DurableStream, SensoctoSocket } from "@sensocto/client";
 import { SensoctoError } from "@sensocto/protocol";
 
+const LOST_BY_SERVER =
+	"The server no longer has the latest samples that it had confirmed, for example because a backup was restored. New samples are stored.";
+
 /** Opens a socket. The first attempt is not repeated, because its failure usually means a wrong URL. */
 export function reachServer(socket: SensoctoSocket, url: string): Promise<void> {
 	return new Promise((resolve, reject) => {
@@ -31,7 +34,7 @@ export function followDelivery(stream: DurableStream): Promise<never> {
 	return new Promise((_, reject) => {
 		const report = (error: SensoctoError): void => {
 			if (error === stream.failure || isUnauthorized(error)) reject(error);
-			else console.error(error.message);
+			else console.error(error.code === "conflict" ? LOST_BY_SERVER : error.message);
 		};
 		stream.onProblem(report);
 		stream.channel.onRefused(report);
@@ -50,6 +53,10 @@ export function explained(error: unknown): unknown {
 	if (error.code === "disconnected")
 		return new Error(
 			"The server has closed the sensor. It was deleted, or another program now feeds it; see --sensor.",
+		);
+	if (error.code === "timeout")
+		return new Error(
+			"The server has not replied. Check the connection, and that it runs Sensocto 1.7 or later.",
 		);
 	return error;
 }

@@ -12,6 +12,7 @@ import type { Identity } from "../../policy/identity.ts";
 import { FOR_EVER } from "../../storage/history/removal/affected-series.ts";
 import type { AttentionPart } from "../attention/part.ts";
 import type { FormulasPart } from "../formulas/part.ts";
+import { inputSensorIds } from "../formulas/saved-formula.ts";
 import type { MirrorsPart } from "../mirrors/part.ts";
 import type { ReadingPart } from "../reading/part.ts";
 import type { SensorIndexPart } from "../sensor-index/part.ts";
@@ -104,6 +105,10 @@ export function thresholdsPart(
 		opener,
 		isDeleted: (id) => deleted.has(id),
 		formulaStatus: (id) => registry.lookup(id)?.formula?.formula_status,
+		inputsOf: (id) => {
+			const formula = formulas.store.ofSensor(id);
+			return formula === undefined ? [] : inputSensorIds(formula);
+		},
 	});
 	const view = (threshold: Threshold) => {
 		const visible = visiblePart(threshold, access);
@@ -129,7 +134,10 @@ export function thresholdsPart(
 	const arrivals = new SharedArrivals({ table: arrivalsTable(database.ref), peers: cluster.peers, log });
 	const sensorChanges = new ListenerSet<[sensorId: string]>();
 	sensors.onChange(({ id }) => sensorChanges.emit(id));
-	sensorIndex.audience.onAnyChange((id) => sensorChanges.emit(id));
+	sensorIndex.audience.onAnyChange((id) => {
+		sensorChanges.emit(id);
+		for (const { sensorId } of formulas.store.reading(id)) sensorChanges.emit(sensorId);
+	});
 	const downtime = new Downtime(clock);
 	const watch = new ThresholdWatch({
 		clock,

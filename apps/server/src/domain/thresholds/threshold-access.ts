@@ -26,12 +26,15 @@ export interface PolicyAccessContext {
 	readonly isDeleted: (sensorId: string) => boolean;
 	/** Returns undefined for a sensor that is no formula. */
 	readonly formulaStatus?: (sensorId: string) => SensorSummary["formula_status"];
+	/** Returns the sensors that a formula reads, and none for another sensor. */
+	readonly inputsOf?: (sensorId: string) => readonly string[];
 }
 
 /** Returns the access that the policy gives to the owners of thresholds. */
 export function policyAccess({
 	formulaStatus,
 	identityOf,
+	inputsOf,
 	isDeleted,
 	opener,
 	resourceOf,
@@ -42,7 +45,10 @@ export function policyAccess({
 			if (!may(identityOf(owner), "see", resourceOf(sensorId))) return "not_shared";
 			const status = formulaStatus?.(sensorId);
 			if (status === "input_not_readable") return "not_shared";
-			return status === "input_deleted" || isDeleted(sensorId) ? "sensor_gone" : null;
+			if (status === "input_deleted" || isDeleted(sensorId)) return "sensor_gone";
+			// During a pause, a formula keeps its past values, but gets no new ones.
+			const isPaused = inputsOf?.(sensorId).some((id) => !may(identityOf(owner), "see", resourceOf(id)));
+			return isPaused ? "not_shared" : null;
 		},
 		knowsSensor: ({ owner, sensorId }) => may(identityOf(owner), "see past", resourceOf(sensorId)),
 		sampleFilter: ({ owner, sensorId }) => opener.lastValueFilter(identityOf(owner), sensorId),

@@ -25,6 +25,11 @@ describe("a stated percentage", () => {
 	});
 });
 
+it("keeps a number plain in a signal that began with a word", async () => {
+	const bodies = ["off", 43].map((humidity) => ({ humidity, unit: "%" }));
+	expect(await sent("/a", bodies)).toEqual(['humidity null ["off",43]']);
+});
+
 describe("a value in another unit", () => {
 	it("stays in the signal of an earlier release, if the units may be the same", async () => {
 		const device = new TestDevice();

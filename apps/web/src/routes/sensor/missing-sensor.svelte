@@ -40,8 +40,8 @@ const restoreSensor = () => attempt.run(() => sensorApi.restore(id));
 		</EmptyState>
 	{:else}
 		<EmptyState title="Sensor not found">
-			There is no sensor with the ID <code>{id}</code>. The ID may be wrong, or the device has not connected
-			yet.
+			You cannot see a sensor with the ID <code>{id}</code>. The ID may be wrong, the device may not have
+			connected yet, or its sharing may be paused.
 			{#snippet actions()}
 				<a class="btn btn-primary" href="/sensors">See all sensors</a>
 				{#if person.isOperator}
