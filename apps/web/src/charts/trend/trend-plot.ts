@@ -71,7 +71,10 @@ export class TrendPlot {
 			series: [{}, ...lines.map(seriesOf)],
 			hooks: {
 				drawClear: [({ ctx }) => this.#paint(ctx, drawBehind)],
-				draw: [({ ctx }) => (this.#frame?.axes.length === 2 ? this.#paint(ctx, drawRightAxis) : undefined)],
+				draw: [
+					({ ctx }) => (this.#frame?.axes.length === 2 ? this.#paint(ctx, drawRightAxis) : undefined),
+					({ ctx }) => (this.#frame?.alarmLimits.length ? this.#paint(ctx, drawAlarmLimits) : undefined),
+				],
 			},
 		};
 		this.#plot = new uPlot(options, [[], ...lines.map(() => [])], host);
@@ -139,7 +142,7 @@ function placedTicks(height: number, axis: ValueAxis | undefined): { y: number; 
 /** Returns the position of a label, so that it lies within the canvas. */
 const labelY = (y: number, height: number): number => Math.min(height - 6, Math.max(7, y));
 
-function drawBehind(canvas: PlotCanvas, { alarmLimits, axes, backdrop, data }: TrendFrame): void {
+function drawBehind(canvas: PlotCanvas, { axes, backdrop, data }: TrendFrame): void {
 	const { ctx, height, palette, width } = canvas;
 	drawBackdrop(canvas, backdrop);
 	const ticks = placedTicks(height, axes[0]);
@@ -151,7 +154,6 @@ function drawBehind(canvas: PlotCanvas, { alarmLimits, axes, backdrop, data }: T
 	ctx.textAlign = "right";
 	for (const { text, y } of ticks) ctx.fillText(text, -5, labelY(y, height), VALUE_AXIS_PX - 5);
 	drawGaps(canvas, data.gaps);
-	if (axes[0]) drawAlarmLimits(canvas, axes[0], alarmLimits);
 }
 
 /** Draws the second axis inside the plot, so that the time axis is as long as in the other lanes. */
@@ -185,13 +187,12 @@ function drawGaps({ ctx, height, palette, xOf }: PlotCanvas, gaps: readonly Tren
 /** Draws a dashed line at each limit within the axis. */
 function drawAlarmLimits(
 	{ ctx, height, palette, width }: PlotCanvas,
-	axis: ValueAxis,
-	limits: readonly number[],
+	{ alarmLimits, axes }: TrendFrame,
 ): void {
-	const { isLog, range } = axis;
+	const { isLog, range } = axes[0] ?? {};
 	ctx.globalAlpha = 1;
 	ctx.textAlign = "left";
-	for (const limit of limits) {
+	for (const limit of alarmLimits) {
 		const value = isLog ? Math.log10(limit) : limit;
 		if (range === undefined || !(value >= range[0] && value <= range[1])) continue;
 		const y = yOf(value, range, height);
