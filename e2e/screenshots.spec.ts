@@ -180,6 +180,7 @@ test("a client's Home, end of practice and Progress", async ({ browser, page, pl
 		const rateAt = (ms: number) => 66 + 6 * Math.sin((2 * Math.PI * ms) / 10_000) + 2 * Math.sin(ms / 700);
 		setInterval(() => window.emulated.beat(rateAt(Date.now())), 150);
 	});
+	await expect(phone.getByTestId("practice-plan")).toContainText("3 minutes");
 	await phone.getByTestId("start-practice").click();
 	await phone.waitForURL(/\/reports\//, { timeout: 240_000 });
 	await expect(phone.getByTestId("practice-done")).toContainText(/Day 4 of 5 done.*%/s);
