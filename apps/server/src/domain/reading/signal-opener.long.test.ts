@@ -84,7 +84,7 @@ it("gives only readable samples to every kind of read", async () => {
 	});
 });
 
-it("applies the owner's type and unit to every result", async () => {
+it("labels every result with the owner's type and unit", async () => {
 	const attributes = new Map([["level", { type: "heartrate", unit: "1/min" }]]);
 	const { opener } = rig([{}], { given: { of: () => ({ attributes }) } });
 	const signal = await opener.open(ANN, "belt", "level");
@@ -94,10 +94,9 @@ it("applies the owner's type and unit to every result", async () => {
 		attribute_type: "heartrate",
 		unit: "1/min",
 	});
-	expect(await signal.minutes(undefined, async ({ field }) => [field.type.type, field.unit])).toEqual([
-		"heartrate",
-		"1/min",
-	]);
+	const field = await signal.minutes(undefined, async ({ field }) => field);
+	expect(field.unit).toBe("1/min");
+	expect(field.type.type, "the type that sets the default gap of statistics").not.toBe("heartrate");
 	const forAlarm = await opener.openForAlarm(ANN, "belt", "level").overview(minutes(0, 9), POINTS);
 	expect(forAlarm.attribute_type).toBe("heartrate");
 });
