@@ -83,6 +83,14 @@ it("gives the same results for any range and any pages", () =>
 		}
 	}));
 
+it("gives the same bits after a gap, whether or not the read starts before that gap", () =>
+	withSeed((rng) => {
+		const rows: Row[] = Array.from({ length: 200 }, (_, index) => [START_MS + 50 * index, rng.normal(20, 5)]);
+		const input = { name: "a", maxGapS: 2, rateHz: 20, rows };
+		const earlier = evaluate("sd(a, 3s)", [{ ...input, rows: [[START_MS - 60_000, 1], ...rows] }]);
+		expectRows(evaluate("sd(a, 3s)", [input]), earlier.slice(1), "sd");
+	}));
+
 it("gives results that do not depend on hidden samples", () =>
 	withSeed((rng) => {
 		const withoutHidden = (input: TestInput): TestInput => ({
