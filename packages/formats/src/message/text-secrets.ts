@@ -11,6 +11,9 @@ const KEY_PARAMETER = /^(?:key|sig|authsig|jwt)$|signature$/i;
 
 const PARAMETER = /([?&#]([\w-]{1,40})=)([^?&#\s"']+)/g;
 
+/** A text member of an object in JSON or in Python's notation. */
+const MEMBER = /(["']([\w-]{1,40})["']: ?["'])([^"']+)/g;
+
 const USER_PASSWORD = /(:\/\/[^\s/:@"']*:)(?!\d+[?#])[^\s/"']+(?=@)/g;
 
 /** A key has at least 16 characters, as ThingSpeak's do. A scheme such as `Bearer` may precede it. */
@@ -31,12 +34,14 @@ export function isCredential(name: string, value: unknown): boolean {
 	return CREDENTIAL_NAME.test(plainName(name)) || looksGenerated(value);
 }
 
-/** Replaces the passwords and generated keys in a text's URLs with an ellipsis. */
+/** Replaces the passwords and generated keys in a text's URLs and objects with an ellipsis. */
 export function withoutSecrets(text: string): string {
-	if (!/[=@]/.test(text)) return text;
+	if (!/[=:]/.test(text)) return text;
 	const hide = (whole: string, prefix: string, name: string, value: string): string => {
 		const isKey = KEY_PARAMETER.test(name) && looksGenerated(value);
 		return isKey || PASSWORD_PARAMETER.test(name) || isCredential(name, value) ? `${prefix}…` : whole;
 	};
-	return text.replace(USER_PASSWORD, "$1…").replace(PARAMETER, hide);
+	const hideMember = (whole: string, prefix: string, name: string, value: string): string =>
+		isCredential(name, value) ? `${prefix}…` : whole;
+	return text.replace(USER_PASSWORD, "$1…").replace(PARAMETER, hide).replace(MEMBER, hideMember);
 }

@@ -42,7 +42,8 @@ const ROLES = new Map(
 const IDENTIFIER = /(?:[_-]ids?|[a-z]I[dD]s?|[Uu]uid|[Ee]ui|EUI)$/;
 const SECRET = /(?:pass(?:key|word|wd|phrase)|secret|(?:api|app|access|private|write|auth)key)$/;
 /** These names are also used for readings, so only text counts as a secret. Home Assistant appends `_str` to a text's name. */
-const SECRET_TEXT = /^(?:pass|pwd|psk|auth|authorization|credentials?|accesstokenstr)$|token$/;
+const SECRET_TEXT =
+	/^(?:pass|pwd|psk|auth|authorization|credentials?)$|token$|(?:pass(?:key|word|wd|phrase)|apikey|accesstoken)str$/;
 
 /** Labels of personal data, which is never stored. */
 export const PERSONAL_LABEL =

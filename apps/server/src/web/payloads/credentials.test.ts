@@ -23,6 +23,8 @@ describe("credentials in line protocol", () => {
 		'm url="http://camera/snap?usr=admin&pwd=a4711"',
 		`m,url=http://a/b?token\\=${KEY} a=1`,
 		"m,api_key=a4711 a=1",
+		`m state="{'user': 'ann', 'password': 'a4711'}"`,
+		`m state="{\\"token\\":\\"${KEY}\\"}"`,
 	])("hides and reports the credential in %s", async (line) => {
 		for (const path of ["/write", "/hub"]) {
 			const device = new TestDevice();
@@ -88,8 +90,11 @@ describe("credentials in line protocol", () => {
 	);
 });
 
-it("reports a secret in JSON to the owner", async () => {
-	const device = new TestDevice();
-	expect(await written(['{"a": 1, "token": "b"}'], device, "/hub")).toEqual(["hub a 1"]);
-	expect(device.misfits).toEqual(['"token" is not stored, because it may hold a password or key.']);
-});
+it.each(["token", "password_str", "api_key_str"])(
+	"reports the secret %s in JSON to the owner",
+	async (name) => {
+		const device = new TestDevice();
+		expect(await written([`{"a": 1, "${name}": "b"}`], device, "/hub")).toEqual(["hub a 1"]);
+		expect(device.misfits).toEqual([`"${name}" is not stored, because it may hold a password or key.`]);
+	},
+);
