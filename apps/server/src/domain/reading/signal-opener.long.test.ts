@@ -101,6 +101,18 @@ it("labels every result with the owner's type and unit", async () => {
 	expect(forAlarm.attribute_type).toBe("heartrate");
 });
 
+it("keeps the mean of a signal that its owner labels as an angle", async () => {
+	const attributes = new Map([["level", { unit: "°" }]]);
+	const { opener } = rig([{}], { given: { of: () => ({ attributes }) } });
+	const signal = await opener.open(ANN, "belt", "level");
+	const [from, to] = [at(0), at(9)].map((ms) => new Date(ms).toISOString());
+
+	const { periods, unit } = await readStatistics(signal, { from, to, every: "day", zone: "UTC" });
+
+	expect(unit).toBe("°");
+	expect(periods[0].mean).toBeGreaterThan(0);
+});
+
 it.each([
 	["the stored offset of an unlisted sensor", undefined, [7, 8, 9]],
 	["the latest offset of a listed sensor", { clockOffsetMs: -3 * MINUTE_MS }, [8, 9]],

@@ -28,7 +28,7 @@ export async function readStatistics(signal: Signal, query: StatisticsQuery): Pr
 	const { every, meter, zone } = query;
 	const boundaries = boundariesOf(query);
 	return signal.minutes(query.field, async (minutes) => {
-		const { name, type, unit } = minutes.field;
+		const { name, sentUnit, type, unit } = minutes.field;
 		const maxGapS = query.maxGapS ?? (isBodySignal(type) ? BODY_GAP_S : DEFAULT_GAP_S);
 		const periods = await computePeriods(minutes, {
 			boundaries,
@@ -38,7 +38,8 @@ export async function readStatistics(signal: Signal, query: StatisticsQuery): Pr
 			maxGapMs: maxGapS * 1_000,
 			digits: digitsOf(minutes.field),
 		});
-		const isAngle = ANGLE_UNITS.includes(unitSymbol(unit ?? type.unit ?? ""));
+		// A label must not remove a mean that programs already read.
+		const isAngle = ANGLE_UNITS.includes(unitSymbol(sentUnit ?? type.unit ?? ""));
 		return {
 			sensor_id: sensorId,
 			attribute_id: attributeId,

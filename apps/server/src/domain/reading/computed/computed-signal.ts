@@ -89,10 +89,12 @@ export class ComputedSignal implements Signal {
 		const description = this.#description;
 		const names = fieldNamesOf(description);
 		const index = fieldIndex(names, name);
+		const unit = description.fields[index]?.unit ?? description.unit;
 		const field = {
 			name: names[index]!,
 			type: typeOfSignal(description),
-			unit: description.fields[index]?.unit ?? description.unit,
+			unit,
+			sentUnit: unit,
 			rateHz: description.rateHz,
 			precision: description.precision === 32 ? 32 : 64,
 		} as const;

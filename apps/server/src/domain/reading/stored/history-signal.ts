@@ -103,7 +103,7 @@ export class HistorySignal implements Signal {
 			const index = indexOfField(series, name);
 			const reader = new MinuteReader(client, obtain, series, index);
 			// The type sets the default maximum gap, which the owner's label must not shorten.
-			const field = fieldOf({ ...series, unit: this.#asGiven(series).unit }, index);
+			const field = fieldOf(series, index, this.#asGiven(series).unit);
 			return { result: await compute(this.#readableMinutes(reader, field)) };
 		});
 		// An error inside the snapshot would cost its connection.
@@ -195,12 +195,13 @@ function indexOfField(series: StoredSeries, name: string | undefined): number {
 	});
 }
 
-function fieldOf(series: StoredSeries, index: number): Field {
+function fieldOf(series: StoredSeries, index: number, givenUnit: string | null): Field {
 	const type = typeOfAttribute(series);
 	return {
 		type,
 		name: fieldNames(series)[index]!,
-		unit: type.fields[index]?.unit ?? series.unit,
+		unit: type.fields[index]?.unit ?? givenUnit,
+		sentUnit: type.fields[index]?.unit ?? series.unit,
 		rateHz: series.sampling_rate_hz,
 		precision: bitsOf(series),
 	};
