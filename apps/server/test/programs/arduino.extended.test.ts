@@ -40,15 +40,9 @@ describeWith(`${SIMAVR}/parts/uart_pty.h`, "an Arduino Uno in simavr", () => {
 		);
 		execFileSync("avr-gcc", [...uno, ...small, "-o", firmware, ...coreFiles, "-x", "c++", source("ino")]);
 		const libraries = ["-lsimavrparts", "-lsimavr", "-lelf", "-lpthread", "-lutil"];
-		execFileSync("gcc", [
-			"-O2",
-			`-I${SIMAVR}`,
-			`-I${SIMAVR}/parts`,
-			"-o",
-			simulator,
-			source("c"),
-			...libraries,
-		]);
+		const flags = ["-O2", `-I${SIMAVR}`, `-I${SIMAVR}/parts`, "-o", simulator];
+		// The Rust toolchain on the path has a compiler and a linker that do not find Debian's libraries.
+		execFileSync("gcc", [...flags, source("c"), ...libraries], { env: { PATH: "/usr/bin" } });
 		server = await TestServer.launch();
 	}, 180_000);
 
