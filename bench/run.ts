@@ -18,7 +18,7 @@ const USAGE = `node bench/run.ts [--repeats N] [--gate] [--release] [NAME...]
 
 Runs the named benchmarks (default: all) in sequence and writes bench/results/NAME.json.
 A benchmark that would be written does not run if the machine is busy at its start.
---release      run the benchmarks that a release requires, in about 90 minutes
+--release      run the benchmarks that a release requires, in 60 to 90 minutes
 --repeats N    repetitions of each measurement (default ${PUBLISHED_REPEATS}); with fewer, bench/results is not updated
 --peers A,B    compare with these peers only; the previous release is "${PREVIOUS}"
 --gate         exit with an error if a result is below 60 % of its target, even after one retry;
