@@ -37,7 +37,8 @@ const fillPlots = (page: Page, seconds: number): Promise<void> => page.waitForTi
 test("lobby", async ({ page }) => {
 	await page.setViewportSize({ width: 1360, height: 586 });
 	await openSettled(page, "/lobby?probe");
-	await fillPlots(page, 10);
+	// Breathing rates need half a minute.
+	await fillPlots(page, 45);
 	// A busy machine delays samples, so retry until the plots have no gaps.
 	await expect(async () => {
 		expect([...(await readPlots(page)).values()].flatMap(({ gaps }) => gaps)).toEqual([]);

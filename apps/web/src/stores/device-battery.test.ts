@@ -44,3 +44,7 @@ describe("a device's battery", () => {
 		expect(windowByLoad(sensor(90))).toBe(2_000);
 	});
 });
+
+it("does not take a formula's delay for the server's throttling", () => {
+	expect(windowByLoad(sensor(90, { formula_id: "swing", window_ms: 1_000 }))).toBe(0);
+});

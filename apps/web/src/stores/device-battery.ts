@@ -28,8 +28,10 @@ export function sparesBattery(sensor: Pick<SensorSummary, "attention_level" | "a
  * Returns the batch window, in ms, that the device would have with a full battery, i.e. due to load and budget alone.
  */
 export function windowByLoad(
-	sensor: Pick<SensorSummary, "attention_level" | "attributes" | "window_ms">,
+	sensor: Pick<SensorSummary, "attention_level" | "attributes" | "formula_id" | "window_ms">,
 ): number {
+	// A formula has no device, and its window does not depend on the load.
+	if (sensor.formula_id !== undefined) return 0;
 	const cap = batteryCap(sensor);
 	if (cap === undefined || !sparesBattery(sensor)) return sensor.window_ms;
 	return (sensor.window_ms * window(sensor.attention_level)) / window(cap);
