@@ -1,7 +1,4 @@
-import { isSecret, plainName } from "../recipe/names.ts";
-
-/** Names under which every text is a credential. */
-const CREDENTIAL_NAME = /(?:pass(?:key|word|wd|phrase)|apikey|accesstoken)$/;
+import { CREDENTIAL_NAME, isSecret, plainName } from "../recipe/names.ts";
 
 /** Further names of a password in a URL. */
 const PASSWORD_PARAMETER = /^(?:pass|pwd)$/i;

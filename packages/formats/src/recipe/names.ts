@@ -41,9 +41,10 @@ const ROLES = new Map(
 
 const IDENTIFIER = /(?:[_-]ids?|[a-z]I[dD]s?|[Uu]uid|[Ee]ui|EUI)$/;
 const SECRET = /(?:pass(?:key|word|wd|phrase)|secret|(?:api|app|access|private|write|auth)key)$/;
-/** These names are also used for readings, so only text counts as a secret. Home Assistant appends `_str` to a text's name. */
-const SECRET_TEXT =
-	/^(?:pass|pwd|psk|auth|authorization|credentials?)$|token$|(?:pass(?:key|word|wd|phrase)|apikey|accesstoken)str$/;
+/** These names are also used for readings, so only text counts as a secret. */
+const SECRET_TEXT = /^(?:pass|pwd|psk|auth|authorization|credentials?)$|token$/;
+/** Plain names under which every text is a credential. */
+export const CREDENTIAL_NAME = /(?:pass(?:key|word|wd|phrase)|apikey|accesstoken)$/;
 
 /** Labels of personal data, which is never stored. */
 export const PERSONAL_LABEL =
@@ -175,7 +176,9 @@ const nameOf = cached((key): { plain: string; role: Role | undefined; isSecretTe
 	const role = SECRET.test(plain)
 		? "secret"
 		: (ROLES.get(plain) ?? (IDENTIFIER.test(key) ? "envelope" : undefined));
-	return { plain, role, isSecretText: SECRET_TEXT.test(plain) };
+	// Home Assistant appends `_str` to the name of a text.
+	const isCredentialText = plain.endsWith("str") && CREDENTIAL_NAME.test(plain.slice(0, -"str".length));
+	return { plain, role, isSecretText: isCredentialText || SECRET_TEXT.test(plain) };
 });
 
 /** Returns a field name in lower case and without separators, so that `Device_ID` equals `deviceId`. */
