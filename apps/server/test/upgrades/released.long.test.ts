@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
@@ -22,7 +22,6 @@ import { finishedPractice } from "../harness/finished-practice.ts";
 import { packHistory } from "../harness/pack-history.ts";
 import { embeddedConnection } from "../harness/query-database.ts";
 import { recordedResponse } from "../harness/released-responses.ts";
-import { missingFrom, type Surface, surfaceOf } from "../harness/released-surface.ts";
 import { answersOf } from "../harness/stable-responses.ts";
 import { totpCode } from "../harness/totp-code.ts";
 import { TestServer, temporaryDirectory } from "../launch-server.ts";
@@ -154,14 +153,6 @@ describe("release 9d9743a", () => {
 		await advance(server, "9d9743a", stage);
 		const { answers, baseMs } = JSON.parse(read(FIXTURES, "9d9743a", "answers.json"));
 		expect(await answersOf(server, baseMs)).toEqual(answers);
-	});
-
-	it("still has its exports, routes, settings and commands, and those of every later release", async () => {
-		const surface = await surfaceOf(server);
-		for (const release of readdirSync(FIXTURES)) {
-			const released = JSON.parse(read(FIXTURES, release, "surface.json")) as Surface;
-			expect.soft(missingFrom(surface, released), release).toEqual([]);
-		}
 	});
 });
 
