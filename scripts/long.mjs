@@ -12,7 +12,7 @@ const VARIANTS = {
 			"apps/server/test/protocol/delivery-properties.long.test.ts",
 			"apps/server/test/protocol/rest-description.long.test.ts",
 			"apps/server/src/web/socket/fast-path/frame-scanner.test.ts",
-			"packages/formats/src/lab-files.long.test.ts",
+			"packages/formats/src/open/lab-files.long.test.ts",
 			"packages/boards",
 			"packages/formulas",
 			"packages/protocol",

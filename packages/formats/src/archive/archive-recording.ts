@@ -1,6 +1,6 @@
 import { phrase } from "@sensocto/protocol";
-import type { Reading, SampleBlock, Signal } from "../recording.ts";
-import { isUnreadable } from "../unreadable.ts";
+import type { Reading, SampleBlock, Signal } from "../recording/recording.ts";
+import { isUnreadable } from "../recording/unreadable.ts";
 import type { UnpackBudget } from "./unpack-budget.ts";
 
 /** A recording in an archive, or a sheet of a workbook. */

@@ -1,7 +1,7 @@
 import { phrase, SensoctoError } from "@sensocto/protocol";
-import { ByteStream } from "../byte-stream.ts";
-import type { FileSource } from "../recording.ts";
-import { unreadable } from "../unreadable.ts";
+import { ByteStream } from "../recording/byte-stream.ts";
+import type { FileSource } from "../recording/recording.ts";
+import { unreadable } from "../recording/unreadable.ts";
 import type { UnpackBudget } from "./unpack-budget.ts";
 
 /** Number of compressed bytes unpacked at a time. It is small because data can expand by a factor of 1 000. */

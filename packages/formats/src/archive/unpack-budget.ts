@@ -1,6 +1,6 @@
 import { phrase } from "@sensocto/protocol";
-import type { FileSource } from "../recording.ts";
-import { UNPACK, unreadable } from "../unreadable.ts";
+import type { FileSource } from "../recording/recording.ts";
+import { UNPACK, unreadable } from "../recording/unreadable.ts";
 
 const MB = 1_048_576;
 

@@ -1,8 +1,8 @@
 import { phrase } from "@sensocto/protocol";
 import { type FileEntry, Reader, ZipReader } from "@zip.js/zip.js/lib/zip-core-custom.js";
-import { firstBytes } from "../byte-stream.ts";
-import type { FileSource } from "../recording.ts";
-import { isUnreadable, UNPACK, unreadable } from "../unreadable.ts";
+import { firstBytes } from "../recording/byte-stream.ts";
+import type { FileSource } from "../recording/recording.ts";
+import { isUnreadable, UNPACK, unreadable } from "../recording/unreadable.ts";
 import { damagedArchive, PACKED_CHUNK_BYTES, unpackedChunks } from "./gunzip.ts";
 import type { UnpackBudget } from "./unpack-budget.ts";
 

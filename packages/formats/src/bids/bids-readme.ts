@@ -1,4 +1,4 @@
-import type { SharedContent } from "../export/for-sharing.ts";
+import type { SharedContent } from "../writing/for-sharing.ts";
 
 const LAYOUT = `Physiological recordings, exported from Sensocto.
 Evenly sampled signals are in *_physio.tsv.gz, other signals in *_beh.tsv, and annotations in *_events.tsv.

@@ -1,10 +1,10 @@
 import type { JsonValue } from "@sensocto/protocol";
-import type { ExportedSignal } from "../export/exported-signals.ts";
-import { type Cursor, mergeRows } from "../export/merged-rows.ts";
-import { type Sampling, slotsOf } from "../export/sample-grid.ts";
-import { Snippet, TextBytes } from "../export/text-bytes.ts";
+import { LIKE_JSON } from "../csv/write-table.ts";
 import { cellOf } from "../table/cells.ts";
-import { LIKE_JSON } from "../table/write-table.ts";
+import type { ExportedSignal } from "../writing/exported-signals.ts";
+import { type Cursor, mergeRows } from "../writing/merged-rows.ts";
+import { type Sampling, slotsOf } from "../writing/sample-grid.ts";
+import { Snippet, TextBytes } from "../writing/text-bytes.ts";
 import { MISSING, type SignalOrigin } from "./bids-origin.ts";
 
 /** Maximum number of rows of an evenly sampled signal. BIDS needs a row for each missing sample too. */

@@ -1,12 +1,12 @@
 import { type JsonRecord, phrase } from "@sensocto/protocol";
-import { annotationBuilder, annotationValue } from "../annotations.ts";
-import { BlockBuilder, lastBlocks } from "../block-builder.ts";
-import type { Device, FileSource, Reading, SampleBlock } from "../recording.ts";
-import { SkippedValues } from "../skipped-values.ts";
+import { annotationBuilder, annotationValue } from "../recording/annotations.ts";
+import { BlockBuilder, lastBlocks } from "../recording/block-builder.ts";
+import type { Device, FileSource, Reading, SampleBlock } from "../recording/recording.ts";
+import { SkippedValues } from "../recording/skipped-values.ts";
+import { linesOf, textOf } from "../recording/text-stream.ts";
+import { unreadable } from "../recording/unreadable.ts";
 import { cellsOf, textOfCell } from "../table/cells.ts";
 import { valueOfCell } from "../table/table-signals.ts";
-import { linesOf, textOf } from "../text-stream.ts";
-import { unreadable } from "../unreadable.ts";
 import { type EventsOrigin, MISSING, type SignalOrigin } from "./bids-origin.ts";
 
 /** A table of a dataset that Sensocto has written. */

@@ -1,7 +1,7 @@
 import { isRecord, type JsonRecord, phrase } from "@sensocto/protocol";
-import type { FileSource, Reading, SampleBlock } from "../recording.ts";
+import type { FileSource, Reading, SampleBlock } from "../recording/recording.ts";
+import { wholeText } from "../recording/text-stream.ts";
 import { readTable } from "../table/read-table.ts";
-import { wholeText } from "../text-stream.ts";
 import { MISSING } from "./bids-origin.ts";
 
 /** Maximum size of a sidecar, in bytes. */

@@ -1,9 +1,9 @@
 import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { PackedFiles } from "../archive/zip.ts";
-import { eventsOf, type SensorEvent } from "../export/events.ts";
-import type { Exported, ExportedSignal } from "../export/exported-signals.ts";
-import { forSharing } from "../export/for-sharing.ts";
-import { samplingOf } from "../export/sample-grid.ts";
+import { eventsOf, type SensorEvent } from "../writing/events.ts";
+import type { Exported, ExportedSignal } from "../writing/exported-signals.ts";
+import { forSharing } from "../writing/for-sharing.ts";
+import { samplingOf } from "../writing/sample-grid.ts";
 import { type EventsOrigin, MISSING, type SignalOrigin, timesPathOf } from "./bids-origin.ts";
 import { readmeOf } from "./bids-readme.ts";
 import { cellKindOf, evenRows, gridFitOf, row, timedRows, writeNumbers } from "./bids-tables.ts";

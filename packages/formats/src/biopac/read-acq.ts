@@ -1,10 +1,10 @@
 import { phrase } from "@sensocto/protocol";
-import { annotationBuilder } from "../annotations.ts";
-import { BlockBuilder, lastBlocks } from "../block-builder.ts";
-import { ByteStream, firstBytes, viewOf } from "../byte-stream.ts";
-import type { FileSource, Reading, SampleBlock } from "../recording.ts";
-import { terminatedText } from "../text-stream.ts";
-import { EXPORT, unreadable } from "../unreadable.ts";
+import { annotationBuilder } from "../recording/annotations.ts";
+import { BlockBuilder, lastBlocks } from "../recording/block-builder.ts";
+import { ByteStream, firstBytes, viewOf } from "../recording/byte-stream.ts";
+import type { FileSource, Reading, SampleBlock } from "../recording/recording.ts";
+import { terminatedText } from "../recording/text-stream.ts";
+import { EXPORT, unreadable } from "../recording/unreadable.ts";
 
 /** File revisions: the first one, and those that introduced rate dividers, compression and the layout of version 4. */
 const REVISIONS = { first: 30, dividers: 38, compression: 41, four: 61, last: 200 };

@@ -1,11 +1,11 @@
 import { phrase } from "@sensocto/protocol";
-import { annotationBuilder, annotationValue } from "../annotations.ts";
-import { lastBlocks } from "../block-builder.ts";
-import { ByteStream, viewOf } from "../byte-stream.ts";
-import { clockOf, type LocalClock } from "../local-clock.ts";
-import type { FileSource, Reading, SampleBlock, Signal } from "../recording.ts";
-import { wholeText } from "../text-stream.ts";
-import { EXPORT, unreadable } from "../unreadable.ts";
+import { annotationBuilder, annotationValue } from "../recording/annotations.ts";
+import { lastBlocks } from "../recording/block-builder.ts";
+import { ByteStream, viewOf } from "../recording/byte-stream.ts";
+import type { FileSource, Reading, SampleBlock, Signal } from "../recording/recording.ts";
+import { wholeText } from "../recording/text-stream.ts";
+import { EXPORT, unreadable } from "../recording/unreadable.ts";
+import { clockOf, type LocalClock } from "../time/local-clock.ts";
 
 /** A header (`.vhdr`) with the files that it references. */
 export interface BrainVisionFiles {

@@ -4,8 +4,8 @@ import { isSecret, PERSONAL_LABEL } from "../recipe/names.ts";
 import type { RecipeColumn } from "../recipe/recipe.ts";
 import { FILE_RULES } from "../recipe/rules.ts";
 import { splitText } from "../recipe/split-text.ts";
-import type { Reading, SampleBlock, Signal } from "../recording.ts";
-import { unreadable } from "../unreadable.ts";
+import type { Reading, SampleBlock, Signal } from "../recording/recording.ts";
+import { unreadable } from "../recording/unreadable.ts";
 
 /** Maximum number of signals that a column is split into. */
 const MAX_PARTS = 256;

@@ -1,7 +1,7 @@
 import { type Phrase, phrase } from "@sensocto/protocol";
 import { columnOf } from "../recipe/apply-column.ts";
 import type { Recipe } from "../recipe/recipe.ts";
-import type { Reading, Signal } from "../recording.ts";
+import type { Reading, Signal } from "../recording/recording.ts";
 
 /** Default units of quantities that are often recorded in another unit. */
 const UNCERTAIN_UNIT = /^(?:m|m\/s|km\/h|°C|hPa|kg)$/;

@@ -1,7 +1,7 @@
 import { findAttributeType, phrase, rangeIn } from "@sensocto/protocol";
 import { applyColumn } from "../recipe/apply-column.ts";
 import { isFieldLimit } from "../recipe/check.ts";
-import type { Reading, SampleBlock } from "../recording.ts";
+import type { Reading, SampleBlock } from "../recording/recording.ts";
 
 /**
  * Suggests and applies codes for "missing", unless the recipe lists them. A common code counts if the signal's type cannot

@@ -1,9 +1,9 @@
 import { guessSignalType, phrase } from "@sensocto/protocol";
-import { BLOCK_SAMPLES } from "../block-builder.ts";
-import { typicalInterval } from "../heart/beat-signals.ts";
 import { BEAT_NAME } from "../recipe/names.ts";
 import { isWaveform } from "../recipe/suggest-column.ts";
-import type { Reading, SampleBlock, Signal } from "../recording.ts";
+import { typicalInterval } from "../recording/beat-signals.ts";
+import { BLOCK_SAMPLES } from "../recording/block-builder.ts";
+import type { Reading, SampleBlock, Signal } from "../recording/recording.ts";
 import { waveformOfFile } from "./signal-types.ts";
 
 /** Returns the numbers of a JSON list or of its text, with NaN for null. Any other value has none. */

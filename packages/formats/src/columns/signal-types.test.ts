@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { surveyFiles } from "../survey.ts";
+import { surveyFiles } from "../open/survey.ts";
 import { bytes, chunk, f64, u32 } from "../testing/binary-files.ts";
 import { fileOf, NOW, readAll } from "../testing/read-all.ts";
 

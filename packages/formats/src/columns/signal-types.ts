@@ -7,9 +7,6 @@ import {
 	relateUnits,
 	unitSymbol,
 } from "@sensocto/protocol";
-import { baseName } from "../base-name.ts";
-import { isBeatInterval, typicalInterval } from "../heart/beat-signals.ts";
-import { measuredRateHz } from "../measured-rate.ts";
 import { splitName } from "../recipe/name-units.ts";
 import { BEAT_NAME } from "../recipe/names.ts";
 import {
@@ -19,7 +16,10 @@ import {
 	type Siblings,
 	suggestColumn,
 } from "../recipe/suggest-column.ts";
-import type { Reading, SampleBlock, Signal } from "../recording.ts";
+import { baseName } from "../recording/base-name.ts";
+import { isBeatInterval, typicalInterval } from "../recording/beat-signals.ts";
+import type { Reading, SampleBlock, Signal } from "../recording/recording.ts";
+import { measuredRateHz } from "../time/measured-rate.ts";
 
 /** Words that do not say what was measured. */
 const GENERIC_WORDS =

@@ -9,7 +9,7 @@ import {
 	typeOfAttribute,
 	unitSymbol,
 } from "@sensocto/protocol";
-import type { SampleBlock, Signal, SignalCorrection } from "../recording.ts";
+import type { SampleBlock, Signal, SignalCorrection } from "../recording/recording.ts";
 
 /** Returns the attribute ID, type and unit with which an import stores the signal of a block. */
 export function storedForm(

@@ -1,4 +1,4 @@
-import { fieldText } from "../text-stream.ts";
+import { fieldText } from "../recording/text-stream.ts";
 
 /** An annotation in an EDF+ recording. */
 export interface EdfAnnotation {

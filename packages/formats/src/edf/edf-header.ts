@@ -1,8 +1,8 @@
 import { phrase } from "@sensocto/protocol";
-import type { ByteStream } from "../byte-stream.ts";
-import type { Device } from "../recording.ts";
-import { fieldText } from "../text-stream.ts";
-import { unreadable } from "../unreadable.ts";
+import type { ByteStream } from "../recording/byte-stream.ts";
+import type { Device } from "../recording/recording.ts";
+import { fieldText } from "../recording/text-stream.ts";
+import { unreadable } from "../recording/unreadable.ts";
 
 /** One signal of an EDF or BDF file. */
 export interface EdfSignal {

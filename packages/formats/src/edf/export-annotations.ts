@@ -1,6 +1,6 @@
-import { MAX_EVENTS, type TextEvent, textsOf } from "../export/events.ts";
-import type { Exported } from "../export/exported-signals.ts";
-import { WAVEFORM_HZ } from "../export/sample-grid.ts";
+import { MAX_EVENTS, type TextEvent, textsOf } from "../writing/events.ts";
+import type { Exported } from "../writing/exported-signals.ts";
+import { WAVEFORM_HZ } from "../writing/sample-grid.ts";
 import type { RecordPlan } from "./record-plan.ts";
 import type { Labels } from "./signal-labels.ts";
 import { SIGNAL_LEGEND } from "./signal-legend.ts";

@@ -1,10 +1,10 @@
 import { phrase } from "@sensocto/protocol";
-import { annotationBuilder, annotationValue } from "../annotations.ts";
-import { lastBlocks } from "../block-builder.ts";
-import { ByteStream, viewOf } from "../byte-stream.ts";
-import { clockOf } from "../local-clock.ts";
-import type { FileSource, Reading, SampleBlock, Signal } from "../recording.ts";
-import { unreadable } from "../unreadable.ts";
+import { annotationBuilder, annotationValue } from "../recording/annotations.ts";
+import { lastBlocks } from "../recording/block-builder.ts";
+import { ByteStream, viewOf } from "../recording/byte-stream.ts";
+import type { FileSource, Reading, SampleBlock, Signal } from "../recording/recording.ts";
+import { unreadable } from "../recording/unreadable.ts";
+import { clockOf } from "../time/local-clock.ts";
 import { readAnnotations } from "./edf-annotations.ts";
 import { type EdfHeader, type EdfSignal, readEdfHeader } from "./edf-header.ts";
 import { isExportNote } from "./export-annotations.ts";

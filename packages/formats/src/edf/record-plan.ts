@@ -1,6 +1,6 @@
 import { phrase, SensoctoError } from "@sensocto/protocol";
-import { type Exported, tooLong } from "../export/exported-signals.ts";
-import { type Sampling, samplingOf, slotsOf } from "../export/sample-grid.ts";
+import { type Exported, tooLong } from "../writing/exported-signals.ts";
+import { type Sampling, samplingOf, slotsOf } from "../writing/sample-grid.ts";
 import { ScaleFinder, type ValueScale } from "./value-scale.ts";
 
 /** A signal to write to the file. */

@@ -1,5 +1,5 @@
-import type { TextEvent } from "../export/events.ts";
-import { clockText, type ExportedSignal } from "../export/exported-signals.ts";
+import type { TextEvent } from "../writing/events.ts";
+import { clockText, type ExportedSignal } from "../writing/exported-signals.ts";
 import type { RecordPlan } from "./record-plan.ts";
 import { type Labels, unitText } from "./signal-labels.ts";
 import { legendOf, noteOf } from "./signal-legend.ts";

@@ -1,4 +1,4 @@
-import type { ExportedSignal } from "../export/exported-signals.ts";
+import type { ExportedSignal } from "../writing/exported-signals.ts";
 
 /** Width of a label, in characters. */
 const WIDTH = 16;

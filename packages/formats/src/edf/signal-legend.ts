@@ -1,9 +1,9 @@
 import { NUMERIC, OTHER_NUMBER, unitSymbol } from "@sensocto/protocol";
-import { ByteStream } from "../byte-stream.ts";
 import { storedForm } from "../columns/stored-form.ts";
-import type { ExportedSignal } from "../export/exported-signals.ts";
 import { suggestColumn } from "../recipe/suggest-column.ts";
-import type { FileSource, Signal } from "../recording.ts";
+import { ByteStream } from "../recording/byte-stream.ts";
+import type { FileSource, Signal } from "../recording/recording.ts";
+import type { ExportedSignal } from "../writing/exported-signals.ts";
 import { readAnnotations } from "./edf-annotations.ts";
 import { readEdfHeader } from "./edf-header.ts";
 

@@ -1,4 +1,4 @@
-import { shortNumber } from "../export/number-text.ts";
+import { shortNumber } from "../writing/number-text.ts";
 
 /** Mapping from values to 16-bit integers. The lowest integer marks a missing sample. */
 export interface ValueScale {

@@ -1,5 +1,5 @@
-import type { Exported, ExportedSignal } from "../export/exported-signals.ts";
-import { slotsOf } from "../export/sample-grid.ts";
+import type { Exported, ExportedSignal } from "../writing/exported-signals.ts";
+import { slotsOf } from "../writing/sample-grid.ts";
 import { annotationText } from "./edf-annotations.ts";
 import { GAP_MARK, MONTHS } from "./edf-header.ts";
 import { contentAnnotations, gapAnnotations } from "./export-annotations.ts";

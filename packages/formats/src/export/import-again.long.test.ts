@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { storedForm } from "../columns/stored-form.ts";
 import { fileOf, NOW, type ReadSignal, readAll } from "../testing/read-all.ts";
-import type { ExportedSignal } from "./exported-signals.ts";
+import type { ExportedSignal } from "../writing/exported-signals.ts";
 import { EXPORT_FORMATS, type ExportFormat, WRITERS } from "./writers.ts";
 
 const START = Date.UTC(2025, 5, 1, 12);

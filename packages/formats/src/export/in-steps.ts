@@ -1,6 +1,6 @@
 import { type JsonValue, unitSymbol } from "@sensocto/protocol";
-import type { ExportedSignal, SamplePage } from "./exported-signals.ts";
-import { typeOf } from "./json-values.ts";
+import type { ExportedSignal, SamplePage } from "../writing/exported-signals.ts";
+import { typeOf } from "../writing/json-values.ts";
 
 /** The rows of an aligned table. Step `n` starts at `n * everyMs` ms since 1970. */
 export interface Steps {

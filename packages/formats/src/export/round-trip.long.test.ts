@@ -7,7 +7,7 @@ import { UnpackBudget } from "../archive/unpack-budget.ts";
 import { unzip } from "../archive/unzip.ts";
 import { cellsOf } from "../table/cells.ts";
 import { fileOf, NOW, readAll } from "../testing/read-all.ts";
-import type { ExportedNote, ExportedSignal } from "./exported-signals.ts";
+import type { ExportedNote, ExportedSignal } from "../writing/exported-signals.ts";
 import { type ExportFormat, WRITERS } from "./writers.ts";
 
 const START = Date.UTC(2025, 5, 1, 12);

@@ -2,9 +2,9 @@ import { CATALOGUE, NUMERIC } from "@sensocto/protocol";
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { cellOf } from "../table/cells.ts";
-import type { ExportedSignal, SamplePage } from "./exported-signals.ts";
-import { valueAt } from "./json-values.ts";
-import { utcText } from "./number-text.ts";
+import type { ExportedSignal, SamplePage } from "../writing/exported-signals.ts";
+import { valueAt } from "../writing/json-values.ts";
+import { utcText } from "../writing/number-text.ts";
 import { type ExportFormat, WRITERS } from "./writers.ts";
 
 const SENSOR_ID = "Jörg's 💓";

@@ -1,12 +1,12 @@
 import { writeBids } from "../bids/write-bids.ts";
+import { writeLongTable, writeTable } from "../csv/write-table.ts";
 import { writeEdf } from "../edf/write-edf.ts";
-import { writeRr } from "../heart/write-rr.ts";
+import { writeGpx } from "../gpx/write-gpx.ts";
 import { writeNdjson } from "../json/write-ndjson.ts";
 import { writeParquet } from "../parquet/write-parquet.ts";
-import { writeLongTable, writeTable } from "../table/write-table.ts";
-import { writeGpx } from "../xml/write-gpx.ts";
-import { writeEvents } from "./events.ts";
-import type { Exported, WriteFile } from "./exported-signals.ts";
+import { writeRr } from "../rr/write-rr.ts";
+import { writeEvents } from "../writing/events.ts";
+import type { Exported, WriteFile } from "../writing/exported-signals.ts";
 
 /** The supported export formats. */
 export const EXPORT_FORMATS = [

@@ -1,4 +1,4 @@
-import { viewOf } from "../byte-stream.ts";
+import { viewOf } from "../recording/byte-stream.ts";
 
 /** The encoding of one field of a message. */
 export interface FitField {

@@ -1,6 +1,6 @@
-import { BlockBuilder } from "../block-builder.ts";
-import { RR } from "../heart/beat-signals.ts";
-import type { SampleBlock } from "../recording.ts";
+import { RR } from "../recording/beat-signals.ts";
+import { BlockBuilder } from "../recording/block-builder.ts";
+import type { SampleBlock } from "../recording/recording.ts";
 import type { FitValues } from "./fit-fields.ts";
 
 /**

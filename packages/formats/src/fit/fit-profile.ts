@@ -1,5 +1,5 @@
-import type { Signal } from "../recording.ts";
-import type { TrackSignal } from "../xml/track-points.ts";
+import type { Signal } from "../recording/recording.ts";
+import type { TrackSignal } from "../track/track-points.ts";
 
 /** Numbers of the messages that are read. */
 export const MESSAGES = {

@@ -1,10 +1,10 @@
 import { phrase } from "@sensocto/protocol";
-import { BlockBuilder, lastBlocks } from "../block-builder.ts";
-import { ByteStream, viewOf } from "../byte-stream.ts";
-import type { FileSource, Reading, SampleBlock, Signal } from "../recording.ts";
-import { terminatedText } from "../text-stream.ts";
-import { unreadable } from "../unreadable.ts";
-import { emptyPoint, type TrackPoint, TrackSignals } from "../xml/track-points.ts";
+import { BlockBuilder, lastBlocks } from "../recording/block-builder.ts";
+import { ByteStream, viewOf } from "../recording/byte-stream.ts";
+import type { FileSource, Reading, SampleBlock, Signal } from "../recording/recording.ts";
+import { terminatedText } from "../recording/text-stream.ts";
+import { unreadable } from "../recording/unreadable.ts";
+import { emptyPoint, type TrackPoint, TrackSignals } from "../track/track-points.ts";
 import { type FitDefinition, type FitField, type FitValues, readFields } from "./fit-fields.ts";
 import { accumulate12, FitBeats, StoredHeartRates, unpack12 } from "./fit-heart.ts";
 import {

@@ -8,18 +8,18 @@ import {
 	readNumberText,
 	readTimestamp,
 } from "@sensocto/protocol";
-import { BlockBuilder, lastBlocks } from "../block-builder.ts";
-import { clockOf, type LocalClock } from "../local-clock.ts";
 import { LINE_TIME_NAMES, PERSONAL_LABEL, SIGNAL_TITLE } from "../recipe/names.ts";
-import type { FileSource, Reading, SampleBlock, Signal } from "../recording.ts";
-import { SkippedValues } from "../skipped-values.ts";
+import { BlockBuilder, lastBlocks } from "../recording/block-builder.ts";
+import type { FileSource, Reading, SampleBlock, Signal } from "../recording/recording.ts";
+import { SkippedValues } from "../recording/skipped-values.ts";
+import { linesOf, textOf } from "../recording/text-stream.ts";
+import { unreadable } from "../recording/unreadable.ts";
 import type { ColumnOrigin } from "../table/table-layout.ts";
 import { isOrigin } from "../table/table-preamble.ts";
 import { originalSignal } from "../table/table-signals.ts";
-import { linesOf, textOf } from "../text-stream.ts";
+import { clockOf, type LocalClock } from "../time/local-clock.ts";
 import { unixMs } from "../time/read-time.ts";
 import { type Pace, steadyPace } from "../time/steady-pace.ts";
-import { unreadable } from "../unreadable.ts";
 
 /** A date and time without a zone. */
 const LOCAL_TIME = /^\d{4}-\d\d-\d\d[T ][\d:.,]+$/;

@@ -1,7 +1,7 @@
-import { type Exported, originOf } from "../export/exported-signals.ts";
-import { valueWriter } from "../export/json-values.ts";
-import { mergeRows } from "../export/merged-rows.ts";
-import { Snippet } from "../export/text-bytes.ts";
+import { type Exported, originOf } from "../writing/exported-signals.ts";
+import { valueWriter } from "../writing/json-values.ts";
+import { mergeRows } from "../writing/merged-rows.ts";
+import { Snippet } from "../writing/text-bytes.ts";
 
 const PAYLOAD = new Snippet(',"payload":');
 const LINE_END = new Snippet("}\n");

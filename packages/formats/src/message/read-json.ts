@@ -4,8 +4,7 @@ import { type AppliedRow, apply, choosesRows } from "../recipe/apply.ts";
 import { type Vendor, vendorOf } from "../recipe/apply-vendor.ts";
 import { isSecret } from "../recipe/names.ts";
 import type { Recipe } from "../recipe/recipe.ts";
-import { suggest } from "../recipe/suggest.ts";
-import { findVaryingTime } from "../time/record-times.ts";
+import { findVaryingTime } from "../table/record-times.ts";
 import { Flattener, type Scope } from "./flatten.ts";
 import { checkRows, unreadable } from "./payload-limits.ts";
 import { namedQuantity, withPlainName, withPlainValue } from "./quantity-names.ts";
@@ -14,6 +13,7 @@ import { deviceKeys, isId, labelKeys, labelsOf, senderKeys, signalKey } from "./
 import { findTime, readDateOrLocal } from "./record-time.ts";
 import { layoutOf, type RowLayout } from "./row-layout.ts";
 import { isSenml, readSenml } from "./senml.ts";
+import { suggest } from "./suggest.ts";
 
 /** The destination of a message. */
 export interface Target {

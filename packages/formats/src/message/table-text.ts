@@ -2,14 +2,14 @@ import { type JsonRecord, LIMITS, readNumberText, readState, readTimestamp } fro
 import { isTimeName, roleOf } from "../recipe/names.ts";
 import type { Recipe } from "../recipe/recipe.ts";
 import { CURRENT, RULES, type Rules } from "../recipe/rules.ts";
-import { Reading } from "../recording.ts";
+import { Reading } from "../recording/recording.ts";
+import { isUnreadable } from "../recording/unreadable.ts";
 import { isComment, tidy } from "../table/cells.ts";
 import { isTimeTitle, isUnitRow, numbering, splitTitle } from "../table/column-titles.ts";
+import { findRecordTimes } from "../table/record-times.ts";
 import { repeatedBy } from "../table/repeated-header.ts";
 import { suggestRows } from "../table/suggest-rows.ts";
 import { isLog, LogRecords } from "../table/text-log.ts";
-import { findRecordTimes } from "../time/record-times.ts";
-import { isUnreadable } from "../unreadable.ts";
 
 const NUMBER = /^-?\d+(\.\d+)?([eE][-+]?\d+)?$/;
 

@@ -1,5 +1,5 @@
 import { BoundedMap, HOUR_MS, phrase } from "@sensocto/protocol";
-import { LocalClock } from "../local-clock.ts";
+import { LocalClock } from "../time/local-clock.ts";
 import { inRepeatedHour } from "../time/repeated-hour.ts";
 import type { Readings, SensorReadings } from "./readings.ts";
 import { isLocal, readDate } from "./record-time.ts";

@@ -1,9 +1,9 @@
 import type { JsonValue } from "@sensocto/protocol";
 import type { ByteWriter, SchemaElement } from "hyparquet-writer";
-import { type Exported, type ExportedSignal, originOf } from "../export/exported-signals.ts";
-import { type Cursor, Position } from "../export/merged-rows.ts";
-import { shortNumber, utcText } from "../export/number-text.ts";
 import type { ColumnOrigin } from "../table/table-layout.ts";
+import { type Exported, type ExportedSignal, originOf } from "../writing/exported-signals.ts";
+import { type Cursor, Position } from "../writing/merged-rows.ts";
+import { shortNumber, utcText } from "../writing/number-text.ts";
 
 /** Limits of a row group, which is held in memory. */
 const GROUP = { rows: 131_072, cells: 1_000_000, textLength: 16_000_000 } as const;

@@ -6,7 +6,7 @@ import {
 	OTHER_NUMBER,
 	unitSymbol,
 } from "@sensocto/protocol";
-import { typicalInterval } from "../heart/beat-signals.ts";
+import { typicalInterval } from "../recording/beat-signals.ts";
 import { splitName } from "./name-units.ts";
 import { BEAT_NAME, typeNamed } from "./names.ts";
 import type { RecipeColumn } from "./recipe.ts";

@@ -4,10 +4,10 @@ import path from "node:path";
 import { gunzipSync } from "node:zlib";
 import { findExternalData } from "@sensocto/testkit";
 import { expect, it } from "vitest";
-import type { FileSource, ReadOptions } from "../recording.ts";
-import { surveyFiles } from "../survey.ts";
+import { surveyFiles } from "../open/survey.ts";
+import type { FileSource, ReadOptions } from "../recording/recording.ts";
+import { isUnreadable } from "../recording/unreadable.ts";
 import { fileOf, NOW, type ReadSignal, readAll } from "../testing/read-all.ts";
-import { isUnreadable } from "../unreadable.ts";
 
 // The results were recorded with version 1.1. A later version may add a type or a unit, read a rejected file, or
 // correct a wrong result. It must not rename, rescale or split a signal that was read correctly.

@@ -1,16 +1,15 @@
 import { phrase } from "@sensocto/protocol";
-import { baseName } from "../base-name.ts";
-import { BlockBuilder, lastBlocks } from "../block-builder.ts";
-import { LocalClock } from "../local-clock.ts";
 import { hasTextCodes } from "../recipe/apply-column.ts";
 import { PERSONAL_LABEL } from "../recipe/names.ts";
 import { areIncompatible, inUnit, nameWithUnit } from "../recipe/other-units.ts";
 import { passes } from "../recipe/row-fields.ts";
-import type { Device, Reading, SampleBlock } from "../recording.ts";
-import { SkippedValues } from "../skipped-values.ts";
-import { clockFactory, withRestarts } from "../time/row-clock.ts";
+import { baseName } from "../recording/base-name.ts";
+import { BlockBuilder, lastBlocks } from "../recording/block-builder.ts";
+import type { Device, Reading, SampleBlock } from "../recording/recording.ts";
+import { SkippedValues } from "../recording/skipped-values.ts";
+import { unreadable } from "../recording/unreadable.ts";
+import { LocalClock } from "../time/local-clock.ts";
 import { steadyPace } from "../time/steady-pace.ts";
-import { unreadable } from "../unreadable.ts";
 import { INTERVAL_LIST } from "./beat-rows.ts";
 import {
 	cellsOf,
@@ -26,6 +25,7 @@ import { splitTitle } from "./column-titles.ts";
 import { CrowdedTimes } from "./crowded-times.ts";
 import { numberReader, type ReadNumber } from "./number-cells.ts";
 import { hasOtherTitles, repeatedBy, trimmed } from "./repeated-header.ts";
+import { clockFactory, withRestarts } from "./row-clock.ts";
 import { tagChecker } from "./series-tags.ts";
 import { withSplitCells } from "./split-columns.ts";
 import type { Line, RowClock, TableLayout, ValueColumn } from "./table-layout.ts";

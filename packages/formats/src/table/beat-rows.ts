@@ -1,11 +1,11 @@
-import { isBeatInterval, typicalInterval } from "../heart/beat-signals.ts";
 import { BEAT_NAME } from "../recipe/names.ts";
+import { isBeatInterval, typicalInterval } from "../recording/beat-signals.ts";
 import { stampReader } from "../time/read-stamps.ts";
 import { stepsOf } from "../time/time-cells.ts";
-import { findTimeColumn, type TimeColumn } from "../time/time-column.ts";
 import type { Stamps } from "../time/timing.ts";
 import { filterIfMajority } from "./cells.ts";
 import type { TableSample, ValueColumn } from "./table-layout.ts";
+import { findTimeColumn, type TimeColumn } from "./time-column.ts";
 
 /** Headers of a column with the time or the sample number of each beat. */
 const BEAT_TITLE = /beat|peak|qrs|^r[-_ ]?(?:wave|time)/i;

@@ -1,5 +1,5 @@
 import { isMissing, phrase } from "@sensocto/protocol";
-import type { Reading } from "../recording.ts";
+import type { Reading } from "../recording/recording.ts";
 import { isComment, isValue } from "./cells.ts";
 import { isNumbering } from "./column-titles.ts";
 import { DATED } from "./listed-settings.ts";

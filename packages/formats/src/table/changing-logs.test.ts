@@ -1,7 +1,7 @@
 import { HOUR_MS, MINUTE_MS } from "@sensocto/protocol";
 import { describe, expect, it } from "vitest";
-import type { ReadOptions } from "../recording.ts";
-import { surveyFiles } from "../survey.ts";
+import { surveyFiles } from "../open/survey.ts";
+import type { ReadOptions } from "../recording/recording.ts";
 import { fileOf, NOW, readAll } from "../testing/read-all.ts";
 
 const read = (text: string, options: ReadOptions = {}): ReturnType<typeof readAll> =>

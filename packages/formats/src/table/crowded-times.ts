@@ -1,6 +1,6 @@
 import { phrase } from "@sensocto/protocol";
-import { BLOCK_SAMPLES, isClockTick } from "../block-builder.ts";
-import { needsOption } from "../unreadable.ts";
+import { BLOCK_SAMPLES, isClockTick } from "../recording/block-builder.ts";
+import { needsOption } from "../recording/unreadable.ts";
 
 /** Number of leading rows that are examined. */
 const MAX_ROWS = 10_000;

@@ -1,5 +1,5 @@
-import type { FileSource } from "../recording.ts";
-import { linesOf, textOf } from "../text-stream.ts";
+import type { FileSource } from "../recording/recording.ts";
+import { linesOf, textOf } from "../recording/text-stream.ts";
 import { cellsOf, endsInQuotes, isComment, SEPARATORS } from "./cells.ts";
 import type { TaggedSeries } from "./table-layout.ts";
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { measuredRateHz } from "../measured-rate.ts";
-import type { ReadOptions } from "../recording.ts";
+import type { ReadOptions } from "../recording/recording.ts";
 import { fileOf, readAll } from "../testing/read-all.ts";
+import { measuredRateHz } from "../time/measured-rate.ts";
 
 const START = Date.UTC(2024, 4, 13, 10);
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { openRecordings } from "../open-recordings.ts";
+import { openRecordings } from "../open/open-recordings.ts";
 import { check } from "../recipe/check.ts";
-import { Reading, type ReadOptions } from "../recording.ts";
+import { Reading, type ReadOptions } from "../recording/recording.ts";
 import { fileOf, NOW, readAll } from "../testing/read-all.ts";
 
 const read = (text: string, options: ReadOptions = {}, name = "a.csv"): ReturnType<typeof readAll> =>

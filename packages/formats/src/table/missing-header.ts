@@ -1,8 +1,8 @@
 import { isMissing, phrase, readAttributeName } from "@sensocto/protocol";
-import { baseName } from "../base-name.ts";
 import { namedFields } from "../recipe/row-fields.ts";
-import type { Reading } from "../recording.ts";
-import { unreadable } from "../unreadable.ts";
+import { baseName } from "../recording/base-name.ts";
+import type { Reading } from "../recording/recording.ts";
+import { unreadable } from "../recording/unreadable.ts";
 import { cellsOf, isValue, tidy } from "./cells.ts";
 import { fieldName } from "./table-recipe.ts";
 

@@ -1,8 +1,8 @@
 import { phrase } from "@sensocto/protocol";
 import { isMoreContinuous } from "../recipe/continuity.ts";
 import { readNumberCell } from "../recipe/name-units.ts";
-import type { Reading, ReadOptions } from "../recording.ts";
-import { needsOption } from "../unreadable.ts";
+import type { Reading, ReadOptions } from "../recording/recording.ts";
+import { needsOption } from "../recording/unreadable.ts";
 import { filterIfMajority } from "./cells.ts";
 
 /** Parses a cell. Returns NaN for a missing value, and undefined if the cell is not a number. */

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { readTable } from "../message/table-text.ts";
-import { openRecordings } from "../open-recordings.ts";
+import { openRecordings } from "../open/open-recordings.ts";
+import { surveyFiles } from "../open/survey.ts";
 import { RULES } from "../recipe/rules.ts";
-import { Reading, type ReadOptions } from "../recording.ts";
-import { surveyFiles } from "../survey.ts";
+import { Reading, type ReadOptions } from "../recording/recording.ts";
 import { fileOf, NOW, readAll } from "../testing/read-all.ts";
 import { MAX_IMPORTED_SIGNALS } from "./signal-limit.ts";
 

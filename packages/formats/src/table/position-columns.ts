@@ -4,7 +4,7 @@ import { applyColumn } from "../recipe/apply-column.ts";
 import { unitInCell } from "../recipe/name-units.ts";
 import { POSITION_COLUMNS } from "../recipe/names.ts";
 import { contradictsDefault, inUnit } from "../recipe/other-units.ts";
-import type { Reading } from "../recording.ts";
+import type { Reading } from "../recording/recording.ts";
 import { filterIfMajority } from "./cells.ts";
 import type { ReadNumber } from "./number-cells.ts";
 import type { ValueColumn } from "./table-layout.ts";

@@ -1,7 +1,7 @@
 import { phrase } from "@sensocto/protocol";
-import type { FileSource, Reading, SampleBlock } from "../recording.ts";
-import { linesOf, textOf } from "../text-stream.ts";
-import { unreadable } from "../unreadable.ts";
+import type { FileSource, Reading, SampleBlock } from "../recording/recording.ts";
+import { linesOf, textOf } from "../recording/text-stream.ts";
+import { unreadable } from "../recording/unreadable.ts";
 import { TableRun } from "./apply-table.ts";
 import { rowText } from "./cells.ts";
 import { findInfluxSeries } from "./influx-series.ts";

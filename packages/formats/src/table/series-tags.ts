@@ -1,6 +1,6 @@
 import { phrase } from "@sensocto/protocol";
 import { ID_TITLE, PLACE_TITLE } from "../recipe/names.ts";
-import type { Reading } from "../recording.ts";
+import type { Reading } from "../recording/recording.ts";
 import { noteSeparated } from "./person-column.ts";
 import type { TableLayout, TableSample, TaggedSeries, ValueColumn } from "./table-layout.ts";
 

@@ -7,7 +7,7 @@ import {
 	TIME_COMPONENTS,
 	TIME_NAME,
 } from "../recipe/names.ts";
-import { unreadable } from "../unreadable.ts";
+import { unreadable } from "../recording/unreadable.ts";
 import type { TableSample } from "./table-layout.ts";
 
 /** Maximum number of signals per import. */

@@ -1,7 +1,7 @@
 import { phrase } from "@sensocto/protocol";
-import type { FileSource } from "../recording.ts";
-import { textFile, textOf } from "../text-stream.ts";
-import { unreadable } from "../unreadable.ts";
+import type { FileSource } from "../recording/recording.ts";
+import { textFile, textOf } from "../recording/text-stream.ts";
+import { unreadable } from "../recording/unreadable.ts";
 
 /** Minimum number of values in a line that is a whole recording. */
 const MIN_VALUES = 20;

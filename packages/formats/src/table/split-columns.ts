@@ -1,7 +1,7 @@
 import { namedFields, nameInMessage, splitFields } from "../recipe/row-fields.ts";
 import { FILE_RULES } from "../recipe/rules.ts";
 import { splitText } from "../recipe/split-text.ts";
-import type { Reading } from "../recording.ts";
+import type { Reading } from "../recording/recording.ts";
 import type { TableRows } from "./suggest-rows.ts";
 import type { SplitColumn } from "./table-layout.ts";
 import { fieldName } from "./table-recipe.ts";

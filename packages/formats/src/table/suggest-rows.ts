@@ -2,8 +2,8 @@ import { phrase } from "@sensocto/protocol";
 import { TIME_NAME } from "../recipe/names.ts";
 import type { Recipe } from "../recipe/recipe.ts";
 import { namedFields, splitFields } from "../recipe/row-fields.ts";
-import type { Reading } from "../recording.ts";
-import { unreadable } from "../unreadable.ts";
+import type { Reading } from "../recording/recording.ts";
+import { unreadable } from "../recording/unreadable.ts";
 import {
 	cellsOf,
 	endsInQuotes,

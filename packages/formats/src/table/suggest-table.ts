@@ -1,19 +1,17 @@
 import { convertUnit, findAttributeType, HOUR_MS, type JsonRecord, phrase } from "@sensocto/protocol";
-import { baseName } from "../base-name.ts";
 import { mayBeVoltage, waveformOfFile } from "../columns/signal-types.ts";
-import { typicalInterval } from "../heart/beat-signals.ts";
 import { isLocal } from "../message/record-time.ts";
 import { isUnitText, splitName, unitInCell } from "../recipe/name-units.ts";
 import { PERSONAL_LABEL, TIME_NAME } from "../recipe/names.ts";
 import { passes } from "../recipe/row-fields.ts";
 import { type StatedUnit, unitAmong, unitsIn } from "../recipe/stated-units.ts";
-import type { Reading } from "../recording.ts";
+import { baseName } from "../recording/base-name.ts";
+import { typicalInterval } from "../recording/beat-signals.ts";
+import type { Reading } from "../recording/recording.ts";
+import { unreadable } from "../recording/unreadable.ts";
 import { stampReader } from "../time/read-stamps.ts";
 import { readTime } from "../time/read-time.ts";
-import { suggestTiming } from "../time/suggest-timing.ts";
 import { stepsOf } from "../time/time-cells.ts";
-import { findTimeColumn, findUntitledTime, type TimeColumn } from "../time/time-column.ts";
-import { unreadable } from "../unreadable.ts";
 import { findBeatColumn, hasIntervalLists, listsBeats } from "./beat-rows.ts";
 import { filterIfMajority } from "./cells.ts";
 import { withoutUnit } from "./column-titles.ts";
@@ -25,8 +23,10 @@ import { findSeparatingTag, likelyTags } from "./series-tags.ts";
 import { checkSignalColumns } from "./signal-limit.ts";
 import { withSplitColumns } from "./split-columns.ts";
 import { suggestRows } from "./suggest-rows.ts";
+import { suggestTiming } from "./suggest-timing.ts";
 import type { KnownLayout, TableLayout, TableSample, ValueColumn } from "./table-layout.ts";
 import { chosenColumns, fieldName, recipeOfLayout } from "./table-recipe.ts";
+import { findTimeColumn, findUntitledTime, type TimeColumn } from "./time-column.ts";
 import { noteUnusedLines } from "./unused-lines.ts";
 
 /**

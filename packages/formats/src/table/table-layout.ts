@@ -1,5 +1,5 @@
 import type { FieldRole } from "../recipe/row-fields.ts";
-import type { Device, Reading, ReadOptions } from "../recording.ts";
+import type { Device, Reading, ReadOptions } from "../recording/recording.ts";
 import type { TimeNotation, Timing } from "../time/timing.ts";
 import type { ReadNumber } from "./number-cells.ts";
 import type { TitleRow } from "./repeated-header.ts";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { surveyFiles } from "../open/survey.ts";
 import type { Recipe } from "../recipe/recipe.ts";
-import { surveyFiles } from "../survey.ts";
 import { fileOf, NOW, readAll } from "../testing/read-all.ts";
 
 type Choices = Omit<Recipe, "version">;

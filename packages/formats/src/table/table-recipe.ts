@@ -1,10 +1,10 @@
 import { phrase } from "@sensocto/protocol";
-import { DECIMAL_SIGNS } from "../import-options.ts";
 import type { Recipe } from "../recipe/recipe.ts";
 import { nameInMessage, roleFields } from "../recipe/row-fields.ts";
-import type { Reading } from "../recording.ts";
+import { DECIMAL_SIGNS } from "../recording/import-options.ts";
+import type { Reading } from "../recording/recording.ts";
+import { unreadable } from "../recording/unreadable.ts";
 import type { Stamps } from "../time/timing.ts";
-import { unreadable } from "../unreadable.ts";
 import type { ChosenColumns, TableLayout } from "./table-layout.ts";
 
 /** Returns the name by which a recipe refers to a column: its header, or else its number. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { ReadOptions } from "../recording.ts";
+import type { ReadOptions } from "../recording/recording.ts";
 import { bytes, i16 } from "../testing/binary-files.ts";
 import { fileOf, readAll } from "../testing/read-all.ts";
 

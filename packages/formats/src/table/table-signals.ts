@@ -1,10 +1,10 @@
 import type { JsonValue } from "@sensocto/protocol";
-import { BlockBuilder } from "../block-builder.ts";
-import { intervalWriter, RR } from "../heart/beat-signals.ts";
 import { hasTextCodes } from "../recipe/apply-column.ts";
 import { unitInCell } from "../recipe/name-units.ts";
 import { areIncompatible, inUnit, isDefiniteUnit } from "../recipe/other-units.ts";
-import type { Device, Reading, Signal } from "../recording.ts";
+import { intervalWriter, RR } from "../recording/beat-signals.ts";
+import { BlockBuilder } from "../recording/block-builder.ts";
+import type { Device, Reading, Signal } from "../recording/recording.ts";
 import { textOfCell } from "./cells.ts";
 import type { ReadNumber } from "./number-cells.ts";
 import { positionColumns } from "./position-columns.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { ReadOptions } from "../recording.ts";
-import { surveyFiles } from "../survey.ts";
+import { surveyFiles } from "../open/survey.ts";
+import type { ReadOptions } from "../recording/recording.ts";
 import { fileOf, NOW, readAll } from "../testing/read-all.ts";
 
 const START_S = 1_750_000_000;

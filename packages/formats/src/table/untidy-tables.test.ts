@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { surveyFiles } from "../survey.ts";
+import { surveyFiles } from "../open/survey.ts";
 import { fileOf, NOW, readAll } from "../testing/read-all.ts";
 
 const AT = Date.UTC(2024, 0, 13, 10);

@@ -1,6 +1,6 @@
 import { phrase } from "@sensocto/protocol";
 import { hasDate, isZoneLabel } from "../recipe/text-kinds.ts";
-import type { Reading } from "../recording.ts";
+import type { Reading } from "../recording/recording.ts";
 
 /** Number of lines above a table that are searched. */
 const MAX_LINES = 200;

@@ -1,5 +1,5 @@
 import type { JsonValue } from "@sensocto/protocol";
-import type { ExportedSignal } from "../export/exported-signals.ts";
+import type { ExportedSignal } from "../writing/exported-signals.ts";
 
 /** Returns a signal with these samples, in pages of `pageSamples`. A sample of a vector is a list. */
 export function exportedSignal(

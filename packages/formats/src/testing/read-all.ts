@@ -1,5 +1,11 @@
-import { openRecordings } from "../open-recordings.ts";
-import { type FileSource, Reading, type ReadNote, type ReadOptions, type Signal } from "../recording.ts";
+import { openRecordings } from "../open/open-recordings.ts";
+import {
+	type FileSource,
+	Reading,
+	type ReadNote,
+	type ReadOptions,
+	type Signal,
+} from "../recording/recording.ts";
 
 /** All samples of one signal. */
 export interface ReadSignal {

@@ -1,5 +1,5 @@
-import type { LocalClock } from "../local-clock.ts";
 import { fullYear } from "./date-spellings.ts";
+import type { LocalClock } from "./local-clock.ts";
 
 /** Parses a cell as a time in ms. Returns NaN if it is not a time. */
 export type ReadTime = (cell: string) => number;

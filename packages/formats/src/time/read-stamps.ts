@@ -1,10 +1,10 @@
 import { DAY_MS, HOUR_MS } from "@sensocto/protocol";
-import { DAY_ZERO_MS, isZone, LocalClock } from "../local-clock.ts";
-import type { TimeUnit } from "../recording.ts";
+import type { TimeUnit } from "../recording/recording.ts";
 import type { ReadNumber } from "../table/number-cells.ts";
 import type { RowClock } from "../table/table-layout.ts";
 import { clockReader, type ReadTime, yearFirstReader, yearLastReader } from "./date-cells.ts";
 import { dateOfDigits, fullYear, standardTime, unixDigits } from "./date-spellings.ts";
+import { DAY_ZERO_MS, isZone, LocalClock } from "./local-clock.ts";
 import { unixMs } from "./read-time.ts";
 import { statedZone } from "./stated-zone.ts";
 import type { OpenNotation, Stamps, TimeField, TimeNotation, TimePart } from "./timing.ts";

@@ -1,5 +1,5 @@
 import { HOUR_MS, MINUTE_MS } from "@sensocto/protocol";
-import { LocalClock } from "../local-clock.ts";
+import { LocalClock } from "./local-clock.ts";
 
 /** A message is live if all of its times are at most this far before and after its arrival, in ms. */
 const LIVE = { beforeMs: 30 * MINUTE_MS, afterMs: 2 * MINUTE_MS } as const;

@@ -1,4 +1,4 @@
-import { isZone } from "../local-clock.ts";
+import { isZone } from "./local-clock.ts";
 
 /** Offsets of common time zone abbreviations. Those with several meanings, such as CST and IST, count as local time. */
 export const ZONE_OFFSETS: Readonly<Record<string, string>> = {

@@ -1,5 +1,5 @@
 import { HOUR_MS, MINUTE_MS } from "@sensocto/protocol";
-import type { LocalClock } from "../local-clock.ts";
+import type { LocalClock } from "./local-clock.ts";
 
 /** For rows that are closer together, the instant nearest to the previous row is already the right one. */
 const MIN_STEP_MS = 20 * MINUTE_MS;

@@ -1,6 +1,6 @@
 import { isMoreContinuous } from "../recipe/continuity.ts";
 import { TIME_NAME } from "../recipe/names.ts";
-import type { ReadOptions, TimeUnit } from "../recording.ts";
+import type { ReadOptions, TimeUnit } from "../recording/recording.ts";
 import { filterIfMajority } from "../table/cells.ts";
 import { CLOCK, YEAR_FIRST, YEAR_LAST } from "./date-cells.ts";
 import { standardTime, unixDigits } from "./date-spellings.ts";

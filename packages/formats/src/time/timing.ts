@@ -1,4 +1,4 @@
-import type { TimeUnit } from "../recording.ts";
+import type { TimeUnit } from "../recording/recording.ts";
 
 /** How a time is written. */
 export interface TimeNotation {

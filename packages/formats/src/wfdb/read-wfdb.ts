@@ -1,8 +1,8 @@
 import { DAY_MS, phrase } from "@sensocto/protocol";
-import { ByteStream } from "../byte-stream.ts";
-import { clockOf } from "../local-clock.ts";
-import type { FileSource, Reading, SampleBlock, Signal } from "../recording.ts";
-import { unreadable } from "../unreadable.ts";
+import { ByteStream } from "../recording/byte-stream.ts";
+import type { FileSource, Reading, SampleBlock, Signal } from "../recording/recording.ts";
+import { unreadable } from "../recording/unreadable.ts";
+import { clockOf } from "../time/local-clock.ts";
 import { readWfdbAnnotations } from "./wfdb-annotations.ts";
 import { readWfdbHeader, type WfdbHeader, type WfdbSignal } from "./wfdb-header.ts";
 import { WFDB_FORMATS } from "./wfdb-samples.ts";

@@ -1,10 +1,10 @@
 import { phrase } from "@sensocto/protocol";
-import { annotationBuilder } from "../annotations.ts";
-import { BlockBuilder, lastBlocks } from "../block-builder.ts";
-import { ByteStream, viewOf } from "../byte-stream.ts";
-import { intervalWriter, RR } from "../heart/beat-signals.ts";
-import type { FileSource, Reading, SampleBlock } from "../recording.ts";
-import { terminatedText } from "../text-stream.ts";
+import { annotationBuilder } from "../recording/annotations.ts";
+import { intervalWriter, RR } from "../recording/beat-signals.ts";
+import { BlockBuilder, lastBlocks } from "../recording/block-builder.ts";
+import { ByteStream, viewOf } from "../recording/byte-stream.ts";
+import type { FileSource, Reading, SampleBlock } from "../recording/recording.ts";
+import { terminatedText } from "../recording/text-stream.ts";
 
 /** The symbol of each annotation code. A space marks a code without one. */
 const SYMBOLS = ' NLRaVFJASEj/Q~ | sT*D"=pB^t+u?![]en@xf()r';

@@ -1,5 +1,5 @@
 import { phrase } from "@sensocto/protocol";
-import { unreadable } from "../unreadable.ts";
+import { unreadable } from "../recording/unreadable.ts";
 
 /** One signal of a WFDB record. */
 export interface WfdbSignal {

@@ -1,4 +1,4 @@
-import { viewOf } from "../byte-stream.ts";
+import { viewOf } from "../recording/byte-stream.ts";
 
 /** Decoder for one storage format. */
 export interface WfdbFormat {

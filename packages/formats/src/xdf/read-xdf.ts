@@ -1,9 +1,9 @@
 import { DAY_S, phrase } from "@sensocto/protocol";
-import { BlockBuilder, lastBlocks } from "../block-builder.ts";
-import { ByteStream, viewOf } from "../byte-stream.ts";
-import { clockOf } from "../local-clock.ts";
-import type { Device, FileSource, Reading, SampleBlock, Signal } from "../recording.ts";
-import { isUnreadable, unreadable } from "../unreadable.ts";
+import { BlockBuilder, lastBlocks } from "../recording/block-builder.ts";
+import { ByteStream, viewOf } from "../recording/byte-stream.ts";
+import type { Device, FileSource, Reading, SampleBlock, Signal } from "../recording/recording.ts";
+import { isUnreadable, unreadable } from "../recording/unreadable.ts";
+import { clockOf } from "../time/local-clock.ts";
 import { readTime } from "../xml/read-time.ts";
 import { ClockOffsets } from "./clock-offsets.ts";
 import { declaredType, readStream, XDF_NUMBERS, type XdfStream } from "./xdf-streams.ts";

@@ -1,6 +1,6 @@
 import { findAttributeType, guessSignalType, phrase } from "@sensocto/protocol";
 import { isWaveform } from "../recipe/suggest-column.ts";
-import { unreadable } from "../unreadable.ts";
+import { unreadable } from "../recording/unreadable.ts";
 import { XmlScanner } from "../xml/xml-scanner.ts";
 
 /** Numeric channel formats, with their size in bytes. */

@@ -1,5 +1,5 @@
 import { type Phrase, phrase } from "@sensocto/protocol";
-import { unreadable } from "../unreadable.ts";
+import { unreadable } from "../recording/unreadable.ts";
 
 /** Receives XML elements in document order. Names are passed without their namespace prefix. */
 export interface XmlVisitor {

@@ -1,5 +1,5 @@
-import { preferCorrected } from "@sensocto/formats/results";
 import { phrase, SensoctoError } from "@sensocto/protocol";
+import { preferCorrected } from "@sensocto/results";
 import type { Waveform } from "@sensocto/signals";
 import { type Identity, personOf } from "../../policy/identity.ts";
 import { servePages } from "../exports/signal-pages.ts";

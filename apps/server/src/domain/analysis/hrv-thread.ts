@@ -1,5 +1,5 @@
-import { analyseBeats, type BeatList, lengthOf, listBeats, readBeats } from "@sensocto/formats/results";
 import { phrase, SensoctoError } from "@sensocto/protocol";
+import { analyseBeats, type BeatList, lengthOf, listBeats, readBeats } from "@sensocto/results";
 import { type HrvAnalysis, type Waveform, WaveformIntervals } from "@sensocto/signals";
 import { Threads } from "../../infrastructure/threads.ts";
 import { type PageCalls, type SignalInfo, withPages } from "../exports/signal-pages.ts";

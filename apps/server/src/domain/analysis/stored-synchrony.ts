@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
 import type { ExportedSignal, SamplePage } from "@sensocto/formats";
-import { asIntervals } from "@sensocto/formats/results";
 import { convertUnit, roundTo, type SynchronyKind } from "@sensocto/protocol";
 import type { StoredSynchrony } from "@sensocto/protocol/schemas";
+import { asIntervals } from "@sensocto/results";
 import {
 	type PhaseTrack,
 	phaseNumber,

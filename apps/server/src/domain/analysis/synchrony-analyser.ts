@@ -1,7 +1,7 @@
 import type { ExportedSignal } from "@sensocto/formats";
-import { preferCorrected } from "@sensocto/formats/results";
 import { HOUR_MS, phrase, SensoctoError, SYNCHRONY_LIMITS, type SynchronyKind } from "@sensocto/protocol";
 import type { StoredSynchrony } from "@sensocto/protocol/schemas";
+import { preferCorrected } from "@sensocto/results";
 import type { SessionPart } from "@sensocto/signals";
 import { type Identity, personOf } from "../../policy/identity.ts";
 import { type SignalInfo, servePages } from "../exports/signal-pages.ts";

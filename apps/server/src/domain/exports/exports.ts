@@ -1,11 +1,6 @@
-import {
-	type ExportedNote,
-	type ExportedSignal,
-	type ExportFormat,
-	WRITERS,
-	withCorrectedBeats,
-} from "@sensocto/formats";
+import { type ExportedNote, type ExportedSignal, type ExportFormat, WRITERS } from "@sensocto/formats";
 import { authorLabel, phrase, SensoctoError } from "@sensocto/protocol";
+import { withCorrectedBeats } from "@sensocto/results";
 import type { Clock } from "@sensocto/supervision";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { yieldIfBusy } from "../../infrastructure/time-slice.ts";

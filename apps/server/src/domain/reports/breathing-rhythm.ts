@@ -1,4 +1,4 @@
-import type { PhaseCoherence, Span } from "@sensocto/formats/results";
+import type { PhaseCoherence, Span } from "@sensocto/results";
 import { BreathingEstimate, breathingRateOfHeart } from "@sensocto/signals";
 
 /** An estimate belongs to a window if both end within this time of each other, in ms. */

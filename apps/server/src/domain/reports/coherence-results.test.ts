@@ -1,5 +1,5 @@
-import type { BeatInterval } from "@sensocto/formats";
-import { found, phaseCoherence, withheld } from "@sensocto/formats/results";
+import type { BeatInterval } from "@sensocto/results";
+import { found, phaseCoherence, withheld } from "@sensocto/results";
 import { SeededRng } from "@sensocto/testkit";
 import { expect, it } from "vitest";
 import { resonanceOf } from "./resonance.ts";

@@ -1,7 +1,7 @@
 import type { ExportedSignal } from "@sensocto/formats";
-import { beatSourceOf, found, measure, readTracks, withheld } from "@sensocto/formats/results";
 import { HOUR_MS } from "@sensocto/protocol";
 import type { ConditionReport } from "@sensocto/protocol/schemas";
+import { beatSourceOf, found, measure, readTracks, withheld } from "@sensocto/results";
 import type { TimeRange } from "@sensocto/signals";
 import { Threads } from "../../infrastructure/threads.ts";
 import { type Identity, personOf, withListedIds } from "../../policy/identity.ts";

@@ -1,13 +1,6 @@
-import {
-	clip,
-	lengthOf,
-	meanOverTime,
-	medianOverTime,
-	type Span,
-	withinPhase,
-} from "@sensocto/formats/results";
 import { roundTo } from "@sensocto/protocol";
 import type { Course } from "@sensocto/protocol/schemas";
+import { clip, lengthOf, meanOverTime, medianOverTime, type Span, withinPhase } from "@sensocto/results";
 import type { TimeRange } from "@sensocto/signals";
 import { type MeasuredPhase, usesBreaths } from "./pacing.ts";
 

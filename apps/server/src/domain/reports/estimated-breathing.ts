@@ -1,6 +1,6 @@
-import type { BeatInterval } from "@sensocto/formats";
-import { found, withheld } from "@sensocto/formats/results";
 import type { Measurement, Measures } from "@sensocto/protocol/schemas";
+import type { BeatInterval } from "@sensocto/results";
+import { found, withheld } from "@sensocto/results";
 import { BreathingEstimate, median } from "@sensocto/signals";
 
 /** Share of a phase's windows that must have a clear rhythm. */

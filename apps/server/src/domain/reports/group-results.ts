@@ -1,6 +1,6 @@
-import { found, MIN_USABLE_MS, pausesOf, rangeOf, withheld } from "@sensocto/formats/results";
 import { PACER_LIMITS } from "@sensocto/protocol";
 import type { Report, StoredSynchrony } from "@sensocto/protocol/schemas";
+import { found, MIN_USABLE_MS, pausesOf, rangeOf, withheld } from "@sensocto/results";
 import { MIN_TESTED_S, type SessionPart } from "@sensocto/signals";
 import { WINDOW_S } from "../synchrony/compare-phases.ts";
 import type { Subject } from "./subjects.ts";

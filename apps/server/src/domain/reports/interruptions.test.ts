@@ -1,5 +1,5 @@
 import type { ExportedSignal } from "@sensocto/formats";
-import { readTracks } from "@sensocto/formats/results";
+import { readTracks } from "@sensocto/results";
 import { expect, it } from "vitest";
 import { personResults } from "./person-results.ts";
 

@@ -1,5 +1,5 @@
-import { CAUSES, clip, lengthOf, type Track } from "@sensocto/formats/results";
 import type { Interruption } from "@sensocto/protocol/schemas";
+import { CAUSES, clip, lengthOf, type Track } from "@sensocto/results";
 import type { TimeRange } from "@sensocto/signals";
 
 /** A shorter time explains no missing result, in seconds. */

@@ -1,5 +1,5 @@
 import type { ExportedSignal } from "@sensocto/formats";
-import { beatSourceOf, measure, readTracks } from "@sensocto/formats/results";
+import { beatSourceOf, measure, readTracks } from "@sensocto/results";
 import { analyseHrv } from "@sensocto/signals";
 import { describe, expect, it } from "vitest";
 import { recordedEcg } from "../../../../../packages/signals/src/fixtures/recorded-ecg.ts";

@@ -1,5 +1,5 @@
-import { rangeOf } from "@sensocto/formats/results";
 import type { SensoctoError } from "@sensocto/protocol";
+import { rangeOf } from "@sensocto/results";
 import { type Identity, withListedIds } from "../../policy/identity.ts";
 import { type Excerpt, openExcerpts } from "../reading/excerpt.ts";
 import type { SignalCatalogue } from "../reading/signal-catalogue.ts";

@@ -1,4 +1,4 @@
-import type { Span, Track } from "@sensocto/formats/results";
+import type { Span, Track } from "@sensocto/results";
 import { SeededRng } from "@sensocto/testkit";
 import { describe, expect, it } from "vitest";
 import { personResults } from "./person-results.ts";

@@ -1,3 +1,5 @@
+import { roundTo } from "@sensocto/protocol";
+import type { Following, Measures, PacedResults, Pacing } from "@sensocto/protocol/schemas";
 import {
 	activeMsOf,
 	clip,
@@ -7,9 +9,7 @@ import {
 	rangeOf,
 	type Span,
 	withinPhase,
-} from "@sensocto/formats/results";
-import { roundTo } from "@sensocto/protocol";
-import type { Following, Measures, PacedResults, Pacing } from "@sensocto/protocol/schemas";
+} from "@sensocto/results";
 import { pacerVerdict, type TimeRange } from "@sensocto/signals";
 import type { Subject } from "./subjects.ts";
 

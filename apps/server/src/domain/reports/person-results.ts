@@ -1,4 +1,6 @@
 import type { ExportedSignal } from "@sensocto/formats";
+import { MINUTE_MS } from "@sensocto/protocol";
+import type { Measurement, Report } from "@sensocto/protocol/schemas";
 import {
 	beatSourceOf,
 	found,
@@ -11,9 +13,7 @@ import {
 	rangeOf,
 	withheld,
 	withoutPauses,
-} from "@sensocto/formats/results";
-import { MINUTE_MS } from "@sensocto/protocol";
-import type { Measurement, Report } from "@sensocto/protocol/schemas";
+} from "@sensocto/results";
 import type { TimeRange } from "@sensocto/signals";
 import { Threads } from "../../infrastructure/threads.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";

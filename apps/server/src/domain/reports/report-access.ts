@@ -1,5 +1,5 @@
-import { rangeOf } from "@sensocto/formats/results";
 import type { Annotation } from "@sensocto/protocol";
+import { rangeOf } from "@sensocto/results";
 import type { Clock } from "@sensocto/supervision";
 import { type Identity, personOf } from "../../policy/identity.ts";
 import { may, readsAllResults, readsBetween } from "../../policy/may.ts";

@@ -1,7 +1,7 @@
 import type { ExportedSignal } from "@sensocto/formats";
-import { hasSamples, rangeOf, withheld } from "@sensocto/formats/results";
 import { HOUR_MS, phrase, SensoctoError, SYNCHRONY_KINDS, type SynchronyKind } from "@sensocto/protocol";
 import type { Comparison, Report } from "@sensocto/protocol/schemas";
+import { hasSamples, rangeOf, withheld } from "@sensocto/results";
 import type { Identity } from "../../policy/identity.ts";
 import type { SynchronyAnalyser } from "../analysis/synchrony-analyser.ts";
 import type { SignalOpener } from "../reading/signal-opener.ts";

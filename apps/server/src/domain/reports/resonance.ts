@@ -1,14 +1,7 @@
-import type { BeatInterval } from "@sensocto/formats";
-import {
-	found,
-	lengthOf,
-	medianOverTime,
-	type PhaseCoherence,
-	type Span,
-	withheld,
-} from "@sensocto/formats/results";
 import { MIN_TESTED_RATES, MINUTE_MS } from "@sensocto/protocol";
 import type { Measurement, Report } from "@sensocto/protocol/schemas";
+import type { BeatInterval } from "@sensocto/results";
+import { found, lengthOf, medianOverTime, type PhaseCoherence, type Span, withheld } from "@sensocto/results";
 import { COHERENCE, fitWave, mean, median, normalIntervals } from "@sensocto/signals";
 import { rhythmOfHeart } from "./breathing-rhythm.ts";
 import type { Subject } from "./subjects.ts";

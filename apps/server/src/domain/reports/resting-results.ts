@@ -1,5 +1,5 @@
-import { activeMsOf, meanResults } from "@sensocto/formats/results";
 import type { PacedResults, ProgressEntry } from "@sensocto/protocol/schemas";
+import { activeMsOf, meanResults } from "@sensocto/results";
 import { type MeasuredPhase, sourceOf } from "./pacing.ts";
 
 /** Returns a person's results in a resting reading, in the form that Progress has for a paced session. */

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { isReported, rangeOf } from "@sensocto/formats/results";
+import { isReported, rangeOf } from "@sensocto/results";
 import { sql } from "kysely";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { ownCodeHash } from "../../infrastructure/own-code.ts";

@@ -1,5 +1,5 @@
-import type { BeatInterval } from "@sensocto/formats";
-import { found, phaseCoherence, rangeOf } from "@sensocto/formats/results";
+import type { BeatInterval } from "@sensocto/results";
+import { found, phaseCoherence, rangeOf } from "@sensocto/results";
 import { leadsBeyondChance } from "@sensocto/signals";
 import { SeededRng } from "@sensocto/testkit";
 import { describe, expect, it } from "vitest";

@@ -1,6 +1,6 @@
 <script lang="ts">
 import CloudOff from "@lucide/svelte/icons/cloud-off";
-import type { MainResults } from "@sensocto/formats/results";
+import type { MainResults } from "@sensocto/results";
 import { onMount, untrack } from "svelte";
 import { ApiError } from "../../api/api-error.ts";
 import { Attempt } from "../../api/attempt.svelte.ts";

@@ -1,6 +1,6 @@
-import { BODY_TYPES } from "@sensocto/formats/results";
 import { DAY_MS, type SensorSummary } from "@sensocto/protocol";
 import type { HostedPerson, StoredPlan } from "@sensocto/protocol/schemas";
+import { BODY_TYPES } from "@sensocto/results";
 import type { Clock } from "@sensocto/supervision";
 import { getOrInsert } from "../../../infrastructure/get-or-insert.ts";
 import { toIso } from "../../../infrastructure/iso-time.ts";

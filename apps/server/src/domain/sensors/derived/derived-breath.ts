@@ -1,5 +1,5 @@
 import { evenTime } from "@sensocto/formats";
-import { MIN_BREATHING_HZ } from "@sensocto/formats/results";
+import { MIN_BREATHING_HZ } from "@sensocto/results";
 import { TimedBreaths } from "@sensocto/signals";
 import type { Attribute } from "../../samples/attribute.ts";
 import type { SampleBlock } from "../../samples/sample-block.ts";

@@ -1,0 +1,138 @@
+import { leadingTimes } from "../export/leading-times.ts";
+import { measuredRateHz } from "../time/measured-rate.ts";
+import { packetPaceOf } from "../time/packet-pace.ts";
+import type { ExportedSignal } from "./exported-signals.ts";
+
+/** The timing of an evenly sampled signal. Times are in ms. */
+export interface Sampling {
+	readonly signal: ExportedSignal;
+	/** The nominal rate, or the measured one if the device's clock drifts. */
+	readonly rateHz: number;
+	readonly isDrifting: boolean;
+	readonly firstMs: number;
+	readonly lastMs: number;
+	/** Longest interval that is jitter. A longer one is a gap. */
+	readonly maxStepMs: number;
+	/** Maximum distance between a sample's timestamp and its slot. */
+	readonly maxShiftMs: number;
+}
+
+/** Minimum rate of an evenly sampled signal, in Hz. */
+const MIN_RATE = 1;
+
+/** Minimum rate of a waveform, in Hz. Slower signals are readings, such as a heart rate. */
+export const WAVEFORM_HZ = 10;
+
+/** Number of leading samples from which the rate and the jitter are estimated. */
+const HEAD_SAMPLES = 10_000;
+
+/** Maximum deviation of a device's clock from its nominal rate, as a fraction. */
+const MAX_DRIFT = 0.02;
+
+const MAX_JITTER_MS = 2_000;
+
+/** Scans a signal's timestamps. Returns null unless the signal is numeric and evenly sampled. */
+export async function samplingOf(signal: ExportedSignal): Promise<Sampling | null> {
+	const { attributeType, precision, provenance } = signal;
+	// A steady heart looks evenly sampled, but the times of its beats are the measurement.
+	const isPerBeat = attributeType === "rr" || (attributeType === "heartrate" && provenance === "derived");
+	if (precision === "json" || isPerBeat) return null;
+	const head = await leadingTimes(signal, HEAD_SAMPLES);
+	const packetMs = packetPaceOf(head, signal.rateHz)?.packetMs ?? 0;
+	const nominalHz = head.length === 0 ? 0 : rateOf(head, signal.rateHz, packetMs > 0);
+	if (nominalHz < MIN_RATE) return null;
+	const stepMs = 1_000 / nominalHz;
+	const jitterMs = jitterOf(head, stepMs, packetMs);
+	const maxStepMs = stepMs + Math.max(0.7 * stepMs, jitterMs);
+	let [lastMs, steps, spanMs, runs] = [Number.NaN, 0, 0, 0];
+	for await (const { times } of signal.read())
+		for (const time of times) {
+			if (time - lastMs <= maxStepMs) {
+				steps++;
+				spanMs += time - lastMs;
+			} else runs++;
+			lastMs = time;
+		}
+	const driftMs = Math.abs(spanMs - steps * stepMs);
+	// The timestamps of each run lack the duration of its first packet.
+	const errorMs = Math.max(stepMs, 20) + jitterMs + runs * packetMs;
+	const isDrifting = driftMs > errorMs && driftMs < MAX_DRIFT * spanMs;
+	const rateHz = isDrifting ? (1_000 * steps) / spanMs : nominalHz;
+	const maxShiftMs = Math.max(2 * stepMs, 100) + 2 * jitterMs;
+	return { signal, rateHz, isDrifting, firstMs: head[0]!, lastMs, maxStepMs, maxShiftMs };
+}
+
+/** Returns how late a sample can be, in ms. Late samples are followed by early ones, whereas lost samples are not. */
+function jitterOf(times: Float64Array, stepMs: number, packetMs: number): number {
+	let [earlyMs, maxMs] = [0, 0];
+	for (let index = 1; index < times.length; index++) {
+		earlyMs = Math.max(0, earlyMs + (1 - MAX_DRIFT) * stepMs - (times[index]! - times[index - 1]!));
+		maxMs = Math.max(maxMs, earlyMs);
+	}
+	// A longer run of early samples is a change of the rate.
+	return maxMs > MAX_JITTER_MS + 2 * packetMs ? 0 : 1.5 * maxMs;
+}
+
+/**
+ * Returns a function that assigns each next sample to a slot of an even grid. Between gaps, a sample takes the slot
+ * after its predecessor, so that jitter leaves no holes. Samples that are too dense for the grid share a slot.
+ */
+export function slotsOf(
+	{ maxShiftMs, maxStepMs }: Sampling,
+	startMs: number,
+	stepMs: number,
+): (time: number) => number {
+	let [slot, lastMs] = [-1, Number.NEGATIVE_INFINITY];
+	return (time) => {
+		const lateMs = time - startMs - (slot + 1) * stepMs;
+		if (time - lastMs > maxStepMs || lateMs > maxShiftMs)
+			slot += 1 + Math.max(0, Math.round(lateMs / stepMs));
+		else if (lateMs > -maxShiftMs) slot++;
+		lastMs = time;
+		return slot;
+	};
+}
+
+/** Returns the nominal rate in Hz, or 0 for an irregularly sampled signal. */
+function rateOf(times: Float64Array, stated: number | null, isInPackets: boolean): number {
+	const mean = measuredRateHz(times, stated);
+	if (mean === null) return stated ?? 0;
+	const regular = regularRateOf(times, stated);
+	// Samples that are timestamped on arrival come in bursts, so only their mean rate is meaningful.
+	const isRegular = regular > 0 && (regular === stated || regular < 1.5 * mean);
+	if (!isInPackets && (mean < WAVEFORM_HZ || isRegular)) return regular;
+	return stated !== null && Math.abs(stated / mean - 1) < MAX_DRIFT ? stated : mean;
+}
+
+/** Sample intervals that differ by less than this fraction count as equal. */
+const SAME_STEP = 0.1;
+
+/** Minimum fraction of the sample intervals that must be regular in an evenly sampled signal. */
+const MIN_REGULAR_FRACTION = 0.6;
+
+/** Returns the sampling rate in Hz if most intervals are regular, or else 0. */
+function regularRateOf(times: Float64Array, stated: number | null): number {
+	const steps = times.slice(1, 1_000).map((time, index) => time - times[index]!);
+	// With timestamps in integer ms, 130 Hz gives intervals of 7 and 8 ms.
+	const jitter = (typical: number): number => (typical >= 2 && times.every(Number.isInteger) ? 1 : 0);
+	const evenSteps = (of: (step: number) => number, tolerance: number): Float64Array | undefined => {
+		const even = steps.filter((step) => Math.abs(step - of(step)) <= tolerance);
+		return even.length >= MIN_REGULAR_FRACTION * steps.length ? even : undefined;
+	};
+	if (stated !== null) {
+		// Missing samples make an interval a multiple of the nominal one.
+		const typical = 1_000 / stated;
+		if (evenSteps((step) => Math.max(1, Math.round(step / typical)) * typical, SAME_STEP * typical))
+			return stated;
+	}
+	const typical = steps.toSorted()[Math.floor(steps.length / 2)] ?? Number.POSITIVE_INFINITY;
+	const even = evenSteps(() => typical, Math.max(SAME_STEP * typical, jitter(typical)));
+	if (even === undefined || even.length === 0) return 0;
+	const measured = (1_000 * even.length) / even.reduce((sum, step) => sum + step);
+	// Round 1.004 Hz to 1 Hz, but do not round 51.2 Hz to 51 Hz.
+	const roundingMargin = Math.min(0.01 * measured, 0.1 + measured / even.length);
+	if (Math.abs(measured - Math.round(measured)) < roundingMargin) return Math.round(measured);
+	// The measured span is uncertain by about 1 ms.
+	const tenths = Math.round(measured * 10) / 10;
+	return Math.abs(tenths / measured - 1) < 1 / (typical * even.length) ? tenths : measured;
+}
