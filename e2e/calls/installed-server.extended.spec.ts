@@ -5,7 +5,7 @@ import path from "node:path";
 import { type Browser, chromium, expect, type Page, test } from "@playwright/test";
 import type { BackupStatus } from "@sensocto/protocol/schemas";
 import { waitUntil } from "@sensocto/testkit";
-import { GATE } from "../../apps/server/src/infrastructure/database/upgrade-gate.ts";
+import { GATE } from "../../apps/server/src/infrastructure/upgrades/gate.ts";
 import { hasCommit, PREVIOUS_RELEASE } from "../../apps/server/test/harness/previous-release.ts";
 import { totpCode } from "../../apps/server/test/harness/totp-code.ts";
 import { CHROMIUM_ARGS, chromiumPath, fakeMediaArgs } from "../fixtures/chromium.ts";

@@ -7,7 +7,6 @@ import { DEFAULT_DETAILS } from "../domain/rooms/room-resources.ts";
 import type { RoomRows } from "../domain/rooms/room-rows.ts";
 import type { RoomStore } from "../domain/rooms/room-store.ts";
 import type { RoomSharing } from "../domain/rooms/sharing/room-sharing.ts";
-import type { UpgradeGate } from "../infrastructure/database/upgrade-gate.ts";
 import type { Retries } from "../infrastructure/retries.ts";
 import { DEMO_FORMULA } from "./demo-formula.ts";
 import { type DemoSessionsContext, storeDemoSessions } from "./demo-sessions.ts";
@@ -24,7 +23,6 @@ const BACKOFF: Backoff = { firstMs: 2_000, maxMs: HOUR_MS };
 /** Dependencies of {@link DemoRoom}. */
 export interface DemoRoomContext extends DemoSessionsContext {
 	readonly formulas: Pick<FormulaStore, "add" | "of">;
-	readonly gate: Pick<UpgradeGate, "isOpen">;
 	readonly log: Logger;
 	readonly retries: Pick<Retries, "run">;
 	readonly manager: { get(): Pick<SimulatorManager, "get" | "startScenario"> };
@@ -97,7 +95,7 @@ export class DemoRoom implements Worker {
 		const room = store.find(DEMO_ROOM_ID);
 		if (room !== undefined) for (const id of sensorIdsOf(scenario)) await sharing.addUnowned(room, id);
 		const hasFormula = formulas.of(await owner()).some(({ name }) => name === DEMO_FORMULA.name);
-		if (this.#context.gate.isOpen && !hasFormula) await formulas.add(await owner(), DEMO_FORMULA);
+		if (!hasFormula) await formulas.add(await owner(), DEMO_FORMULA);
 		await database.get().kysely.insertInto("demo_room_steps").values({ step: "room" }).execute();
 	}
 }

@@ -13,10 +13,10 @@ const CACHE = `/tmp/sensocto-releases-${userInfo().uid}`;
 const run = promisify(execFile);
 
 /** The commit of the latest release. */
-export const PREVIOUS_RELEASE = "f60cb778";
+export const PREVIOUS_RELEASE = "043d9ec7";
 
 /** The commits of the last two releases. */
-export const LAST_RELEASES = ["9ada8f91", PREVIOUS_RELEASE];
+export const LAST_RELEASES = ["f60cb778", PREVIOUS_RELEASE];
 
 /** A release's source with its own production dependencies. */
 export interface InstalledRelease {

@@ -3,7 +3,7 @@ import path from "node:path";
 import type { BackupStatus } from "@sensocto/protocol/schemas";
 import { CLI_PROGRAM, launchProcess, SmallDisk, waitUntil } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { GATE } from "../../src/infrastructure/database/upgrade-gate.ts";
+import { GATE } from "../../src/infrastructure/upgrades/gate.ts";
 import { startMailServer } from "../harness/mail-server.ts";
 import { queryDatabase } from "../harness/query-database.ts";
 import { TestServer, temporaryDirectory } from "../launch-server.ts";

@@ -7,7 +7,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { setDefaultCACertificates } from "node:tls";
 import { findProgram, freePort } from "@sensocto/testkit";
 import { afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
-import { GATE } from "../../src/infrastructure/database/upgrade-gate.ts";
+import { GATE } from "../../src/infrastructure/upgrades/gate.ts";
 import { Caller } from "../harness/access-fixture.ts";
 import { connect, RoomClient, SampleWatcher } from "../harness/cluster-clients.ts";
 import { ClusterRig, LACKS_NATS, metric } from "../harness/cluster-rig.ts";

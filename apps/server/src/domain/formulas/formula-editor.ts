@@ -2,7 +2,6 @@ import { FORMULA_LIMITS } from "@sensocto/formulas";
 import { DAY_MS, phrase, SensoctoError } from "@sensocto/protocol";
 import type { FormulaChange, FormulaPreviewRequest, FormulaRequest } from "@sensocto/protocol/schemas";
 import type { Clock } from "@sensocto/supervision";
-import type { UpgradeGate } from "../../infrastructure/database/upgrade-gate.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { fieldNamesOf, numberOf } from "../reading/computed/input-source.ts";
 import { samplingOf } from "../reading/computed/sampling.ts";
@@ -21,7 +20,6 @@ const PREVIEW_SAMPLES = 2_500;
 /** Dependencies of {@link FormulaEditor}. */
 export interface FormulaEditorContext {
 	readonly clock: Clock;
-	readonly gate: Pick<UpgradeGate, "require">;
 	readonly opener: Pick<SignalOpener, "catalogue" | "open">;
 	readonly ownership: Pick<Ownership, "resource">;
 	readonly reader: Pick<FormulaReader, "compute">;
@@ -39,11 +37,9 @@ export class FormulaEditor {
 		this.#context = context;
 	}
 
-	/** @throws SensoctoError `too_many_formulas`, `upgrade_pending` */
+	/** @throws SensoctoError `too_many_formulas` */
 	async create(who: Identity, owner: string, request: FormulaRequest): Promise<SavedFormula> {
 		const { every_ms: everyMs = null, expression, name, unit = null } = request;
-		// A node of the previous release would list neither the formula nor its values, and would raise its alarms.
-		this.#context.gate.require("formulas");
 		const draft = { name, unit, expression, everyMs, inputs: await this.#measure(who, request.inputs) };
 		compile(draft);
 		return this.#context.store.add(owner, draft);

@@ -119,6 +119,8 @@ import { sharedSignalsMigration } from "./migrations/0610-shared-signals.ts";
 import { sensorNotesMigration } from "./migrations/0635-sensor-notes.ts";
 import { derivedSourcesMigration } from "./migrations/0645-derived-sources.ts";
 import { formulasMigration } from "./migrations/0650-formulas.ts";
+import { upgradeGateOf18Migration } from "./migrations/0700-upgrade-gate.ts";
+import { upgradeReportMigration } from "./migrations/0701-upgrade-report.ts";
 
 /** Migrations by name. */
 export type Migrations = Readonly<
@@ -248,9 +250,11 @@ export const MIGRATIONS: Migrations = {
 	"0580-grouped-webhooks": { ...groupedWebhooksMigration, isCompatible: true },
 	"0581-course-history": { ...courseHistoryMigration, isCompatible: true },
 	"0590-signal-sources": { ...signalSourcesMigration, isCompatible: true },
-	"0600-upgrade-gate": { ...upgradeGateOf17Migration, isCompatible: true },
+	"0600-upgrade-gate": upgradeGateOf17Migration,
 	"0610-shared-signals": { ...sharedSignalsMigration, isCompatible: true },
 	"0635-sensor-notes": { ...sensorNotesMigration, isCompatible: true },
 	"0645-derived-sources": { ...derivedSourcesMigration, isCompatible: true },
 	"0650-formulas": { ...formulasMigration, isCompatible: true },
+	"0700-upgrade-gate": { ...upgradeGateOf18Migration, isCompatible: true },
+	"0701-upgrade-report": { ...upgradeReportMigration, isCompatible: true },
 };

@@ -5,10 +5,11 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { Scope, Worker } from "@sensocto/supervision";
 import { type Kysely, sql } from "kysely";
 import type { Logger } from "pino";
+import { GATE } from "../upgrades/gate.ts";
 import { MIGRATIONS } from "./all-migrations.ts";
 import type { DatabaseRef } from "./database.ts";
 import type { Schema } from "./schema.ts";
-import { GATE, type UpgradeGate } from "./upgrade-gate.ts";
+import type { UpgradeGate } from "./upgrade-gate.ts";
 
 /** A lease that is not renewed expires after this long, in s. */
 const LEASE_S = 10;

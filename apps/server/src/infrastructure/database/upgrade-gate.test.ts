@@ -1,8 +1,11 @@
 import type { Scope } from "@sensocto/supervision";
+import { sql } from "kysely";
 import { pino } from "pino";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
+import { GATE } from "../upgrades/gate.ts";
+import type { GateStep } from "../upgrades/gate-steps.ts";
 import { startTemporaryDatabase, type TemporaryDatabase } from "./temporary-database.ts";
-import { GATE, UpgradeGate, type UpgradeGateOptions } from "./upgrade-gate.ts";
+import { UpgradeGate, type UpgradeGateOptions } from "./upgrade-gate.ts";
 
 let database: TemporaryDatabase;
 const query = (text: string, ...values: unknown[]) => database.get().pool.query(text, values);
@@ -47,4 +50,19 @@ it("follows another node that opens the gate, even if this one holds it", async 
 	await startGate({});
 	await check();
 	expect(gate.isOpen).toBe(true);
+});
+
+it("runs its steps once, and stays closed without their changes if one fails", async () => {
+	await query("create table steps (n int)");
+	const runs = async () => (await query("select from steps")).rowCount;
+	const count: GateStep = async (db) => void (await sql`insert into steps values (1)`.execute(db));
+	const fail: GateStep = () => Promise.reject(new Error("failed step"));
+	const { check, gate } = await startGate({ isHeld: true, steps: [count] });
+	await expect(startGate({ steps: [count, fail] })).rejects.toThrow("failed step");
+	await check();
+	expect([gate.isOpen, await runs()]).toEqual([false, 0]);
+
+	const nodes = await Promise.all([1, 2, 3].map(() => startGate({ steps: [count] })));
+	expect(nodes.map((node) => node.gate.isOpen)).toEqual([true, true, true]);
+	expect(await runs()).toBe(1);
 });

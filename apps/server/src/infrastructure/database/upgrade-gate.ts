@@ -1,17 +1,12 @@
 import { type DashboardMetric, SensoctoError } from "@sensocto/protocol";
 import type { Scope, Worker } from "@sensocto/supervision";
+import type { Kysely } from "kysely";
 import type { Logger } from "pino";
+import { GATE } from "../upgrades/gate.ts";
+import { GATE_STEPS, type GateStep } from "../upgrades/gate-steps.ts";
 import type { DatabaseRef } from "./database.ts";
-
-/**
- * The migration whose row stores the state of this release's gate, the minimum version once the gate is open, and the
- * migration of the previous release's gate.
- */
-export const GATE = {
-	migration: "0600-upgrade-gate",
-	version: "1.7.0",
-	previous: "0560-upgrade-gate",
-} as const;
+import { inTransaction } from "./in-transaction.ts";
+import { kyselyOn } from "./kysely-on.ts";
 
 const CHECK_MS = 1_000;
 
@@ -27,12 +22,15 @@ export interface UpgradeGateOptions {
 	readonly isHeld: boolean;
 	/** Whether a reload is in progress. If it fails, the previous release must be able to start again. */
 	readonly isReloading?: () => boolean;
+	/** Default: {@link GATE_STEPS}. */
+	readonly steps?: readonly GateStep[];
 }
 
 /**
  * Keeps the features that the previous release would misread turned off until its last node has left.
  *
- * 1. Opening marks the gate's migration as incompatible, so the previous release no longer starts.
+ * 1. Opening marks the gate's migration as incompatible, so the previous release no longer starts. The gate's steps
+ *    run in the same transaction.
  * 2. An open gate never closes.
  * 3. Nodes notice the opening up to a second apart. Code must therefore read a new form even while the gate is closed.
  * 4. With automatic backups, the last step before opening is a backup, from which a rollback remains possible.
@@ -109,18 +107,24 @@ export class UpgradeGate implements Worker {
 
 	/** Opens the gate in the database if nothing holds it. Returns whether it is open. */
 	async #tryOpen(): Promise<boolean> {
-		const { database, isCluster, isHeld, isReloading, log } = this.#options;
+		const { database, isCluster, isHeld, isReloading, log, steps = GATE_STEPS } = this.#options;
 		// A node with an expired lease still counts, because a database outage expires all leases. The cluster deletes the
 		// row of a dead node. A single server has the database to itself, so it ignores rows that a cluster left behind.
 		const older = "select address from nodes where gate < $1 and $2";
 		const { pool } = database.get();
 		const mustWait = isHeld || isReloading?.() === true;
-		const { rowCount } = await pool.query(
-			`update kysely_migration set is_compatible = false, version = $4
-			where name = $1::text and is_compatible and not $3 and not exists (${older}) and not ($5 and ${IS_USED})`,
-			[GATE.migration, isCluster, mustWait, GATE.version, this.#needsBackup],
-		);
-		if (rowCount === 1) log.info({ minimumVersion: GATE.version }, "opened the upgrade gate");
+		const hasOpened = await inTransaction(pool, async (client) => {
+			// Other nodes wait for this row's lock while the steps run, and then find the gate open.
+			await client.query("set local statement_timeout = 0");
+			const { rowCount } = await client.query(
+				`update kysely_migration set is_compatible = false, version = $4
+				where name = $1::text and is_compatible and not $3 and not exists (${older}) and not ($5 and ${IS_USED})`,
+				[GATE.migration, isCluster, mustWait, GATE.version, this.#needsBackup],
+			);
+			if (rowCount === 1) for (const step of steps) await step(kyselyOn(client) as Kysely<unknown>);
+			return rowCount === 1;
+		});
+		if (hasOpened) log.info({ minimumVersion: GATE.version }, "opened the upgrade gate");
 		// A second statement also sees that another node has opened the gate concurrently.
 		const { rows } = await pool.query<{ older: string[]; is_compatible: boolean }>(
 			`select array(${older} order by address) as older, is_compatible from kysely_migration where name = $1`,

@@ -50,6 +50,7 @@ const DELETED_WITH_ROW: Record<string, string> = {
 		"attribute_id webhook quiet raised_cause raised_state pending failure notified webhook_format webhook_body webhook_headers deliveries unit state_details rescaling",
 	tokens: "token_hash claims parent",
 	two_factors: "secret backup_codes",
+	upgrade_report: "kind attribute_id detail setting",
 	user_preferences: "ui_state last_path",
 	users: "name former_names email image ban_reason time_zone guest_ids",
 	verifications: "id identifier",

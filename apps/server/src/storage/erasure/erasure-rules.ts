@@ -131,6 +131,7 @@ export const ERASURE_RULES = {
 	device: {
 		"sensors.name": `update sensors set mac_address = null, reported_mac_address = null, source = null,
 			name = '${DELETED_USER}' where external_id = any($1)`,
+		"upgrade_report.sensor_id": DELETE,
 		"given_names.name": "update given_names set name = null where sensor_id = any($1)",
 		"connectors.name": UNUSED_CONNECTORS,
 		"removals.purge_at": "update removals set purge_at = 'epoch' where sensor_id = any($1)",
