@@ -1,9 +1,7 @@
 export type { Evaluation } from "./evaluation.ts";
-export { Formula, type FormulaOptions } from "./formula.ts";
+export { Formula } from "./formula.ts";
 export { FormulaError, type Span } from "./formula-error.ts";
-export type { FormulaInput } from "./formula-input.ts";
 export { inputNamesOf } from "./language/input-names.ts";
-export { isName } from "./language/tokenize.ts";
 export { FORMULA_LIMITS } from "./limits.ts";
 export { proposeSampling, type Sampling } from "./propose-sampling.ts";
 export { type InputSource, readFormula } from "./read-formula.ts";

@@ -8,8 +8,6 @@ import { ROOM_ERRORS } from "./errors/room-errors.ts";
 import { SENSOR_ERRORS } from "./errors/sensor-errors.ts";
 import { VIEWER_ERRORS } from "./errors/viewer-errors.ts";
 
-export type { ErrorEntry } from "./errors/error-entry.ts";
-
 /** Every error of the platform by code. */
 export const ERRORS = {
 	...CONNECTION_ERRORS,

@@ -1,7 +1,7 @@
 import { ERRORS, type ErrorCode } from "./error-catalogue.ts";
 import { Phrase, phraseText } from "./phrase.ts";
 
-export { ERRORS, type ErrorCode, type ErrorEntry } from "./error-catalogue.ts";
+export { ERRORS, type ErrorCode } from "./error-catalogue.ts";
 
 /** Details of an error: the values used in its message, and any data that helps a client handle it. */
 export type ErrorDetails = Readonly<Record<string, unknown>>;

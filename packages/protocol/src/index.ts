@@ -2,7 +2,7 @@ export * from "./alarm-status.ts";
 export * from "./alert.ts";
 export * from "./annotation.ts";
 export * from "./annotation-author.ts";
-export { type AttributeName, readAttributeName } from "./attribute-name.ts";
+export { readAttributeName } from "./attribute-name.ts";
 export * from "./attribute-update.ts";
 export * from "./backoff.ts";
 export * from "./backpressure.ts";
@@ -21,20 +21,12 @@ export {
 	type SwitchState,
 	whyUnusable,
 } from "./catalogue/alarm-scale.ts";
-export type {
-	AttributeType,
-	Delivery,
-	Field,
-	Shape,
-	State,
-	Tile,
-} from "./catalogue/attribute-type.ts";
+export type { AttributeType } from "./catalogue/attribute-type.ts";
 export * from "./catalogue/catalogue.ts";
 export { guessSignalType, isEcgLead, isShortElectrode } from "./catalogue/channel-names.ts";
 export { EVENT_INTERVAL_MS } from "./catalogue/define.ts";
-export { expand } from "./catalogue/expand.ts";
 export { inferAttributeType } from "./catalogue/infer.ts";
-export { normalise, type Sample } from "./catalogue/normalise.ts";
+export { normalise } from "./catalogue/normalise.ts";
 export { present } from "./catalogue/present.ts";
 export { type Range, rangeIn } from "./catalogue/range-in.ts";
 export { readNumber, readState } from "./catalogue/read-number.ts";
@@ -67,22 +59,13 @@ export { partitionPoint } from "./partition-point.ts";
 export { type PayloadProblem, payloadProblem } from "./payload-size.ts";
 export * from "./phrase.ts";
 export * from "./read-each.ts";
-// Names of earlier releases.
-export {
-	/** @deprecated Use `describeRefused`. */
-	describeRefused as refusedWords,
-} from "./read-each.ts";
 export {
 	describeExpected,
-	/** @deprecated Use `describeExpected`. */
-	describeExpected as expectedWords,
 	describeReceived,
-	/** @deprecated Use `describeReceived`. */
-	describeReceived as receivedWords,
 } from "./reading/describe-value.ts";
 export { typeByValue, unitByValue } from "./reading/first-value.ts";
 export { isMissing, type NumberText, readNumberText } from "./reading/number-text.ts";
-export { type Unfolded, unfold } from "./reading/unfold.ts";
+export { unfold } from "./reading/unfold.ts";
 export { ValueReader, valueReader } from "./reading/value-reader.ts";
 export * from "./room.ts";
 export type { RoomAudience } from "./room-audience.ts";
@@ -91,21 +74,15 @@ export * from "./scene.ts";
 export * from "./screen-columns.ts";
 export * from "./sensor-attributes.ts";
 export {
-	/** @deprecated Use `derivedIds`. */
-	derivedIds as givenIds,
-} from "./sensor-attributes.ts";
-export {
 	isRefusal,
-	type JoinRefusal,
 	PROVENANCES,
-	type Provenance,
 	readSensorJoin,
 	type SensorJoin,
 } from "./sensor-join.ts";
 export * from "./sensor-summary.ts";
 export * from "./series-color.ts";
 export { MIN_TESTED_RATES, PRACTICE_LIMITS, SESSION_LIMITS } from "./session-limits.ts";
-export { type PlannedPacer, pacerDuring, planPacer } from "./session-pacer.ts";
+export { pacerDuring, planPacer } from "./session-pacer.ts";
 export {
 	pausedAt,
 	progressOf,
@@ -121,14 +98,11 @@ export { SPECTRUM_LIMITS } from "./spectrum-limits.ts";
 export { ByteWriter } from "./stream/byte-writer.ts";
 export { decodeStreamFrame } from "./stream/decode-stream-frame.ts";
 export {
-	type BlockInput,
 	encodeNumbers,
 	encodeStructured,
-	type NumericValues,
 } from "./stream/encode-block.ts";
 export {
 	FRAME_SEED,
-	GAP_REASONS,
 	type GapReason,
 	gapFlags,
 	STREAM_FORMAT,

@@ -88,8 +88,3 @@ export const REPLY_TIMEOUT_MS = 10_000;
  * segment.
  */
 export const FIRST_PUSH_DELAY_MS = 25;
-
-/**
- * How long a sensor stays listed as offline after its last channel closes. The server then stops the sensor's worker.
- */
-export const OFFLINE_GRACE_MS = 120_000;

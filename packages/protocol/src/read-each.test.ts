@@ -33,7 +33,7 @@ describe("readEach", () => {
 	});
 });
 
-describe("refusedWords", () => {
+describe("describeRefused", () => {
 	const refused = (index: number) => ({
 		index,
 		attribute_id: "soil",

@@ -98,6 +98,3 @@ export interface ProjectedRoom {
 	/** Absent unless the room is shared with other servers. */
 	readonly room?: RoomProjection;
 }
-
-/** The full state of a room. */
-export type RoomState = SharedRoom & EphemeralRoom & ProjectedRoom;

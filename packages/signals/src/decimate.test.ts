@@ -1,6 +1,5 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { m4Decimate } from "./m4-decimate.ts";
 import { minMaxDecimate } from "./min-max-decimate.ts";
 import type { Series } from "./series.ts";
 
@@ -40,23 +39,20 @@ function isPartOf({ t, v }: Series, whole: { t: number[]; v: number[] }): boolea
 	});
 }
 
-describe.each([
-	["minMaxDecimate", minMaxDecimate, 2],
-	["m4Decimate", m4Decimate, 4],
-] as const)("%s", (_name, decimate, perBucket) => {
+describe("minMaxDecimate", () => {
 	it("rejects arrays of different lengths and invalid bucket counts", () => {
-		expect(() => decimate([1, 2, 3], [1, 2], 1)).toThrow(RangeError);
-		expect(() => decimate([1, 2], [1, 2, 3], 1)).toThrow(RangeError);
+		expect(() => minMaxDecimate([1, 2, 3], [1, 2], 1)).toThrow(RangeError);
+		expect(() => minMaxDecimate([1, 2], [1, 2, 3], 1)).toThrow(RangeError);
 		for (const count of [0, -1, 1.5, Number.NaN])
-			expect(() => decimate([1, 2, 3], [1, 2, 3], count)).toThrow(RangeError);
+			expect(() => minMaxDecimate([1, 2, 3], [1, 2, 3], count)).toThrow(RangeError);
 	});
 
 	it("returns an empty series for empty input", () => {
-		expect(decimate([], [], 10).t).toHaveLength(0);
+		expect(minMaxDecimate([], [], 10).t).toHaveLength(0);
 	});
 
 	it("returns a series that already fits unchanged", () => {
-		const { t, v } = decimate([1, 2], [Number.NaN, 5], 1);
+		const { t, v } = minMaxDecimate([1, 2], [Number.NaN, 5], 1);
 		expect([...t, ...v]).toEqual([1, 2, Number.NaN, 5]);
 	});
 
@@ -64,8 +60,8 @@ describe.each([
 		fc.assert(
 			fc.property(samples, fc.integer({ min: 1, max: 40 }), (list, count) => {
 				const whole = axes(list);
-				const decimated = decimate(whole.t, whole.v, count);
-				expect(decimated.t.length).toBeLessThanOrEqual(perBucket * count);
+				const decimated = minMaxDecimate(whole.t, whole.v, count);
+				expect(decimated.t.length).toBeLessThanOrEqual(2 * count);
 				expect(isPartOf(decimated, whole)).toBe(true);
 			}),
 		);
@@ -75,7 +71,7 @@ describe.each([
 		fc.assert(
 			fc.property(samples, fc.integer({ min: 1, max: 40 }), (list, count) => {
 				const { t, v } = axes(list);
-				const decimated = decimate(t, v, count);
+				const decimated = minMaxDecimate(t, v, count);
 				const reduced = buckets(t, v, count);
 				const byBucket = new Map<number, number[]>();
 				decimated.t.forEach((at, k) => {
@@ -98,7 +94,7 @@ describe.each([
 	it("skips samples outside the range and aligns the buckets with it", () => {
 		const t = Array.from({ length: 100 }, (_, i) => i);
 		const v = t.map((i) => (i % 10 === 3 ? 50 : i % 10));
-		const decimated = decimate(t, v, 2, { from: 20, to: 40 });
+		const decimated = minMaxDecimate(t, v, 2, { from: 20, to: 40 });
 		expect(Math.min(...decimated.t)).toBeGreaterThanOrEqual(20);
 		expect(Math.max(...decimated.t)).toBeLessThanOrEqual(40);
 		expect(Array.from(decimated.v).filter((x) => x === 50)).toHaveLength(2);
@@ -107,19 +103,6 @@ describe.each([
 	it("breaks the line where a bucket has no finite value", () => {
 		const t = Array.from({ length: 30 }, (_, i) => i);
 		const v = t.map((i) => (i >= 10 && i < 20 ? Number.NaN : 1));
-		expect(Array.from(decimate(t, v, 3).v).filter(Number.isNaN)).toHaveLength(1);
-	});
-});
-
-describe("m4Decimate", () => {
-	it("keeps the first and the last sample of each column", () => {
-		const t = Array.from({ length: 100 }, (_, i) => i);
-		const v = t.map((i) => Math.sin(i));
-		const decimated = Array.from(m4Decimate(t, v, 4).t);
-		for (let column = 0; column < 4; column++) {
-			const inside = t.filter((at) => bucketOf(t, at, 4) === column);
-			expect(decimated).toContain(inside[0]);
-			expect(decimated).toContain(inside[inside.length - 1]);
-		}
+		expect(Array.from(minMaxDecimate(t, v, 3).v).filter(Number.isNaN)).toHaveLength(1);
 	});
 });

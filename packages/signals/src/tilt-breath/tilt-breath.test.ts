@@ -1,7 +1,7 @@
 import { SeededRng } from "@sensocto/testkit";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { BreathRate } from "../breath-rate.ts";
+import { TimedBreaths } from "../breath-rhythm/timed-breaths.ts";
 import { lyingPerson, type Moment } from "./testing/lying-person.ts";
 import { TiltBreath, type TiltBreathReading } from "./tilt-breath.ts";
 import { upFromAngles, type Vector } from "./vector.ts";
@@ -52,14 +52,14 @@ describe("TiltBreath", () => {
 			const chance = new SeededRng(person);
 			const perMinute = 8 + 12 * chance.next();
 			const breath = new TiltBreath();
-			const rate = new BreathRate({ samplingRateHz: 10 });
+			const rate = new TimedBreaths();
 			const pairs: [number, number][] = [];
 			const rates: number[] = [];
 			let readings = 0;
 			for (const moment of lyingPerson(chance, perMinute, 3)) {
 				const reading = breath.push(moment.timeMs, PHONES[phone]!(moment));
 				if (reading === undefined) continue;
-				rate.push(percent(reading));
+				rate.push(moment.timeMs, percent(reading));
 				if (moment.timeMs < SETTLED_MS) continue;
 				readings++;
 				if (rate.rate !== undefined) rates.push(rate.rate);
