@@ -225,7 +225,7 @@ test("the owner decides whether lines with one timestamp replace each other", as
 	await page.getByTestId("recipe").click();
 	await page.getByLabel("Exact timestamps").check();
 	await page.getByRole("button", { name: "Save", exact: true }).click();
-	await expect.poll(recipe).toMatchObject({ rules: "1.3", time: { exact: true } });
+	await expect.poll(recipe).toMatchObject({ keep_late_lines: true, time: { exact: true } });
 });
 
 test("a sensor's page offers the unit that its device states, and then asks for the alarm's limits", async ({

@@ -32,5 +32,4 @@ export { type OffsetOf, placeTimes, timeZones } from "./message/time-zones.ts";
 export { type Vendor, vendorOf } from "./recipe/apply-vendor.ts";
 export { isQuantity, unitInName } from "./recipe/name-units.ts";
 export { DATE_NAMES, isSecret, LABEL_NAMES, roleOf, SIGNAL_NAMES, TIME_NAMES } from "./recipe/names.ts";
-export { CURRENT, PREVIOUS, RULES } from "./recipe/rules.ts";
 export { VENDORS } from "./recipe/vendors.ts";

@@ -292,7 +292,7 @@ describe("a point", () => {
 		await expect.poll(async () => (await owner.ok("GET", `${path}/edits`)).replaced).toBe(1);
 	});
 
-	it("is counted before its hour is merged, and the rules of 1.3 keep such lines", async () => {
+	it("is counted before its hour is merged, and a recipe can keep such lines", async () => {
 		const { path, stored } = sensor("queued");
 		const second = Math.floor(Date.now() / 1_000) - 60;
 		const write = async (time: number, values: number[]): Promise<string> => {
@@ -302,7 +302,7 @@ describe("a point", () => {
 		};
 		expect(await write(second, [1, 2])).toBe("2");
 		expect((await owner.ok("GET", `${path}/edits`)).replaced).toBe(1);
-		await owner.ok("PUT", `${path}/recipe`, { recipe: { version: 1, rules: "1.3" } });
+		await owner.ok("PUT", `${path}/recipe`, { recipe: { version: 1, keep_late_lines: true } });
 		expect(await write(second + 10, [3, 4])).toBe("2 3 4");
 	});
 

@@ -34,7 +34,6 @@ it("stores a recipe at the first message, and lets the owner preview and correct
 	const { recipe } = await ann.ok("GET", `${path}/recipe`);
 	expect(recipe).toEqual({
 		version: 1,
-		rules: "1.7",
 		columns: { temp: {}, raw: {}, door: {}, gap_mm: { unit: "mm" } },
 	});
 	await expect.poll(() => stored("fridge"), WAIT).toContain("gap_mm");
@@ -155,7 +154,7 @@ it("gives the current rules to a sensor that a channel has created", async () =>
 	for (const total of [1, 2]) await ann.ok("POST", "/write?precision=ms", `joined total=${total} ${time}`);
 	const { sensor } = await ann.ok("GET", "/api/sensors/joined");
 	expect(sensor.attributes[0].last_value).toEqual({ payload: 2, timestamp: time });
-	expect((await ann.ok("GET", "/api/sensors/joined/recipe")).recipe.rules).toBe("1.7");
+	expect((await ann.ok("GET", "/api/sensors/joined/recipe")).recipe.version).toBe(1);
 });
 
 it("stores the recipe of a sensor whose first message arrives just before a shutdown", async () => {
@@ -164,5 +163,5 @@ it("stores the recipe of a sensor whose first message arrives just before a shut
 	const second = await first.restart();
 	onTestFinished(() => second.stop());
 	const { recipe } = await new Caller(second, "").ok("GET", "/api/sensors/last/recipe");
-	expect(recipe).toMatchObject({ rules: "1.7", columns: { gap_mm: { unit: "mm" } } });
+	expect(recipe).toMatchObject({ columns: { gap_mm: { unit: "mm" } } });
 });

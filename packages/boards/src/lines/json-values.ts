@@ -1,9 +1,9 @@
-import { CURRENT, JsonReader, numberIn, Readings, RULES, senderKeys } from "@sensocto/formats/messages";
+import { JsonReader, numberIn, Readings, senderKeys } from "@sensocto/formats/messages";
 import { findAttributeType, isRecord, parseJson, SensoctoError, unitByValue } from "@sensocto/protocol";
 import { printedUnit } from "./printed-unit.ts";
 import { type BoardValue, clipped, type PrintedValue } from "./printed-value.ts";
 
-const SETUP = { recipe: { version: 1, rules: CURRENT } } as const;
+const SETUP = { recipe: { version: 1 } } as const;
 
 type Leaf = readonly [name: string, value: BoardValue, unit: string | undefined];
 
@@ -21,7 +21,7 @@ export function jsonValues(line: string): PrintedValue[] | undefined {
 		const record = parseJson(line.replace(/,$/, ""));
 		if (!isRecord(record)) return undefined;
 		new JsonReader(message, { sensorId: "board" }).document(record);
-		const sender = senderKeys(record, RULES[CURRENT]).map((key) => String(record[key]));
+		const sender = senderKeys(record).map((key) => String(record[key]));
 		const context = clipped(sender.join(" ").replace(/\p{C}/gu, ""));
 		const readings = message.sensors.flatMap((sensor) => sensor.readings);
 		return readings

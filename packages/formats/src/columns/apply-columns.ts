@@ -2,7 +2,6 @@ import { attributeType, isMissing, type JsonValue, phrase, readNumberText } from
 import { applyColumn, hasTextCodes } from "../recipe/apply-column.ts";
 import { isSecret, PERSONAL_LABEL } from "../recipe/names.ts";
 import type { RecipeColumn } from "../recipe/recipe.ts";
-import { FILE_RULES } from "../recipe/rules.ts";
 import { splitText } from "../recipe/split-text.ts";
 import type { Reading, SampleBlock, Signal } from "../recording/recording.ts";
 import { unreadable } from "../recording/unreadable.ts";
@@ -46,7 +45,7 @@ export async function* applyColumns(
 }
 
 function compile(column: RecipeColumn, first: SampleBlock, file: string, reading: Reading): Convert {
-	const reader = applyColumn(column, FILE_RULES);
+	const reader = applyColumn(column, "file");
 	if (first.values instanceof Float64Array) {
 		if (reader.isIdentity) return (block) => block;
 		return (block) => ({ ...block, values: (block.values as Float64Array).map(reader.number) });
@@ -115,7 +114,7 @@ function split(
 	const columns = new Map<string, { times: number[]; texts: string[] }>();
 	let unread: JsonValue | undefined;
 	for (const [at, value] of values.entries()) {
-		const row = splitText(typeof value === "string" ? value : JSON.stringify(value), signal.name, FILE_RULES);
+		const row = splitText(typeof value === "string" ? value : JSON.stringify(value), signal.name, "file");
 		if (row.size === 0) unread ??= value;
 		for (const [name, text] of row) {
 			if (isMissing(text) || reading.table.splitLabels?.includes(name) || isPrivate(name, text)) continue;

@@ -12,7 +12,6 @@ import { vendorColumn } from "../recipe/apply-vendor.ts";
 import { cached } from "../recipe/cached.ts";
 import { endsWithDivisor, unitInName } from "../recipe/name-units.ts";
 import { typeNamed } from "../recipe/names.ts";
-import { CURRENT, RULES } from "../recipe/rules.ts";
 import { unitAmong } from "../recipe/stated-units.ts";
 import { contradicts, isTemperature, suggestColumn } from "../recipe/suggest-column.ts";
 import type { VendorColumn } from "../recipe/vendors.ts";
@@ -21,12 +20,9 @@ import type { Scope } from "./flatten.ts";
 import type { Signal } from "./readings.ts";
 import { idOf } from "./signal-names.ts";
 
-const hasImpliedUnits = ({ vendor, sensor }: Scope): boolean =>
-	sensor.rules.impliedUnits || vendor?.units === "names";
-
 /** Returns the unit that a field's name states. The name of a nested field has lost the slash of its key. */
-function nameUnit({ position, sensor }: Scope): string | undefined {
-	return sensor.rules.quotients && endsWithDivisor(position.key) ? undefined : unitInName(position.name);
+function nameUnit({ position }: Scope): string | undefined {
+	return endsWithDivisor(position.key) ? undefined : unitInName(position.name);
 }
 
 /** Returns the unit that a field's name or its neighbours state. */
@@ -35,14 +31,13 @@ export function impliedUnit(scope: Scope): string | undefined {
 		position: { key, name },
 		units,
 	} = scope;
-	if (!hasImpliedUnits(scope)) return undefined;
 	return nameUnit(scope) ?? (units?.length ? unitAmong(units, key, name) : undefined);
 }
 
 /** A device family's documentation takes precedence over the names that files use. */
-const usesFileNames = ({ vendor, sensor }: Scope): boolean => sensor.rules.fileNames && vendor === undefined;
+const usesFileNames = ({ vendor }: Scope): boolean => vendor === undefined;
 
-const columnNamed = cached((name) => suggestColumn(name, {}, RULES[CURRENT]));
+const columnNamed = cached((name) => suggestColumn(name, {}, "message"));
 
 /** Returns whether the name of a field denotes beat intervals, so that a list of them is one signal. */
 export const namesIntervals = (scope: Scope): boolean =>
@@ -53,8 +48,8 @@ export const isDigits = (value: unknown): value is string => typeof value === "s
 
 /** Suggests the signal of a field, given its first value. */
 export function describeSignal(scope: Scope, value: unknown): Signal {
-	const { position, vendor, record, sensor } = scope;
-	const byName = vendor && vendorColumn(vendor, position.name, sensor.rules);
+	const { position, vendor, record } = scope;
+	const byName = vendor && vendorColumn(vendor, position.name);
 	const announced = vendor?.announced?.get(position.name);
 	const hint: VendorColumn = announced
 		? { ...announced, type: announced.type ?? byName?.type }
@@ -62,7 +57,7 @@ export function describeSignal(scope: Scope, value: unknown): Signal {
 	const name = hint.name ?? position.claimName();
 	// As a number, an identifier of this length would be rounded.
 	if (isDigits(value) && Number(value) > Number.MAX_SAFE_INTEGER) return { name, type: STRUCTURED.type };
-	const unit = hint.unit ?? (hasImpliedUnits(scope) ? nameUnit(scope) : undefined);
+	const unit = hint.unit ?? nameUnit(scope);
 	const mayImplyType = name !== position.key && (typeof value !== "number" || typeNamed(position.key));
 	const byKey = mayImplyType ? inferredAttribute(position.key, value).attribute_type : undefined;
 	const isGeneric = [NUMERIC, OTHER_NUMBER, STRUCTURED].some(({ type }) => type === byKey);
@@ -82,17 +77,17 @@ export function describeSignal(scope: Scope, value: unknown): Signal {
 
 /** Adds the type and unit that a file's column would get. The numbers stay as they are, so they keep their unit. */
 function withColumn(signal: Signal, scope: Scope, value: unknown): Signal {
-	const { recipe, rules } = scope.sensor;
+	const { recipe } = scope.sensor;
 	const stored = columnOf(recipe, signal.name);
 	if (stored !== undefined) return stored.type === undefined ? signal : { ...signal, keepsUnit: true };
 	const samples = isRecord(value) ? value.values : value;
 	const first = numberIn(Array.isArray(samples) ? samples[0] : value);
-	if (first === undefined || (rules.quotients && endsWithDivisor(scope.position.key))) return signal;
+	if (first === undefined || endsWithDivisor(scope.position.key)) return signal;
 	const beside = scope.unit ?? (signal.unit === undefined ? impliedUnit(scope) : undefined);
 	const stated = beside ?? unitByValue(value);
 	const { name } = scope.position;
 	const column =
-		stated === undefined ? columnNamed(name) : suggestColumn(name, { unit: unitSymbol(stated) }, rules);
+		stated === undefined ? columnNamed(name) : suggestColumn(name, { unit: unitSymbol(stated) }, "message");
 	if (typeNamed(idOf(signal.name)))
 		return (stated ?? signal.unit) === undefined && column.unit
 			? { ...signal, unit: column.unit, keepsUnit: true }

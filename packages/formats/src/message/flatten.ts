@@ -18,7 +18,6 @@ import { isSkipped, isUnlisted } from "../recipe/apply-vendor.ts";
 import { isUnitText } from "../recipe/name-units.ts";
 import { isSecret, type Role, roleOf, typeNamed } from "../recipe/names.ts";
 import { inUnit } from "../recipe/other-units.ts";
-import type { Rules } from "../recipe/rules.ts";
 import { isMeasuredIn, type StatedUnit, unitAmong, unitsIn } from "../recipe/stated-units.ts";
 import { describeSignal, impliedUnit, isDigits, namesIntervals } from "./describe-signal.ts";
 import { reportDropped, reportOtherTimes } from "./dropped-fields.ts";
@@ -95,8 +94,7 @@ export class Flattener {
 	/** Reads an object. */
 	record(record: JsonRecord, outer: Scope, { labels = [], place, used = [] }: Placement): void {
 		const point = readPoint(record);
-		if (point !== undefined && !(outer.sensor.rules.positionsOnGlobe && isOffGlobe(point)))
-			return this.#store(positionIn(outer), point);
+		if (point !== undefined && !isOffGlobe(point)) return this.#store(positionIn(outer), point);
 		const rest = new Map(Object.entries(record));
 		if (isFeature(record)) rest.delete("type");
 		const special = Object.keys(record).filter((key) => roleOf(key, record[key]) !== undefined);
@@ -111,8 +109,7 @@ export class Flattener {
 		if (typeof stated === "string") {
 			rest.delete(unitKey!);
 			// If a neighbour is named after the unit's quantity, the unit applies only to such fields.
-			const isShared = valueKey !== undefined || !outer.sensor.rules.impliedUnits;
-			if (isShared || ![...rest.keys()].some((key) => isMeasuredIn(stated, key))) unit = stated;
+			if (valueKey !== undefined || ![...rest.keys()].some((key) => isMeasuredIn(stated, key))) unit = stated;
 		}
 		const units = unitsIn(
 			record,
@@ -135,10 +132,7 @@ export class Flattener {
 			const value = { ...Object.fromEntries(rest), ...(unit !== undefined && { unit }) };
 			const type = this.#wholeType(scope, value);
 			// The channel splits a waveform's chunk or its leads.
-			if (
-				type?.shape === "vector" ||
-				(type?.waveform && !hasOwnTimes(value, this.#message.arrived, scope.sensor.rules))
-			)
+			if (type?.shape === "vector" || (type?.waveform && !hasOwnTimes(value, this.#message.arrived)))
 				return this.#store(scope, value);
 		}
 		this.#takePosition(rest, scope, [find("latitude"), find("longitude"), find("accuracy")]);
@@ -162,10 +156,7 @@ export class Flattener {
 	member(key: string, value: unknown, outer: Scope): void {
 		const path = { parent: outer.path, key };
 		// `V` is short for "value" if the signal around it exists or is another quantity. Otherwise it means volts.
-		const around =
-			key === "V" &&
-			outer.sensor.rules.impliedUnits &&
-			(this.#known(outer, outer.position) ?? typeNamed(outer.position.key));
+		const around = key === "V" && (this.#known(outer, outer.position) ?? typeNamed(outer.position.key));
 		const role =
 			around !== false && (around?.type ?? "battery") === "battery" ? undefined : roleOf(key, value);
 		const named = outer.position.child(key);
@@ -203,7 +194,7 @@ export class Flattener {
 	#object(value: object, scope: Scope, isTopLevel: boolean): void {
 		const { arrived } = this.#message;
 		if (
-			isDatedRow(value, arrived, scope.sensor.rules) &&
+			isDatedRow(value, arrived) &&
 			value.length === 2 &&
 			!scope.position.isTop &&
 			typeof value[0] === "string"
@@ -212,7 +203,7 @@ export class Flattener {
 		const type = scope.position.isTop ? undefined : this.#wholeType(scope, value);
 		if (type?.shape === "structured") return this.#store(scope, value);
 		const isPlain = isTopLevel && scope.vendor === undefined && !scope.position.isTop;
-		const isDated = hasOwnTimes(value, arrived, scope.sensor.rules);
+		const isDated = hasOwnTimes(value, arrived);
 		// A nested array under the name of a slow signal has channels: Tasmota sends `Temperature: [21, 22]`.
 		const isSamples = type?.shape === "vector" || type?.waveform || type?.type === "rr";
 		if (type !== undefined && !isDated && (isPlain || (Array.isArray(value) && isSamples)))
@@ -228,12 +219,11 @@ export class Flattener {
 	}
 
 	#ownLabels(record: JsonRecord, scope: Scope): readonly string[] {
-		if (scope.position.isTop)
-			return labelKeys([record], this.#message.arrived, true, scope.sensor.rules)(record);
+		if (scope.position.isTop) return labelKeys([record], this.#message.arrived, true)(record);
 		// A scanner reports every beacon under the same key. Signals that already exist keep their names.
 		if (!/beacon$|^tag$/i.test(scope.position.key)) return [];
 		const exists = Object.keys(record).some((key) => this.#known(scope, scope.position.child(key)));
-		return exists ? [] : senderKeys(record, scope.sensor.rules);
+		return exists ? [] : senderKeys(record);
 	}
 
 	/**
@@ -243,10 +233,9 @@ export class Flattener {
 	#list(items: readonly unknown[], scope: Scope, isRow = false, outer?: OuterList): void {
 		const list = outer ?? { position: scope.position, counts: new Map() };
 		const { arrived } = this.#message;
-		const { rules } = scope.sensor;
-		const labelsFor = labelKeys(items, arrived, false, rules);
+		const labelsFor = labelKeys(items, arrived, false);
 		const isLabelled = labelChecker(items, labelsFor);
-		const isSeries = !isRow && (items.length > MAX_CHANNELS || hasOwnTimes(items, arrived, rules));
+		const isSeries = !isRow && (items.length > MAX_CHANNELS || hasOwnTimes(items, arrived));
 		if (!items.some(isObject) && items.some(isNumber) && scope.vendor === undefined)
 			this.#message.note(
 				`The array ${scope.position.name} was read as ${isSeries ? "consecutive samples" : "one signal per element"}.`,
@@ -255,7 +244,7 @@ export class Flattener {
 			// A recipe has taken this element out as a row.
 			if (item === undefined) continue;
 			const labels = isRecord(item) ? labelsFor(item) : [];
-			if (rules.namedRecords && isRecord(item)) {
+			if (isRecord(item)) {
 				const inner = { ...scope, path: { parent: scope.path, key: index } };
 				const plain = withPlainName(item);
 				const quantity = namedQuantity(plain, !isSeries && labels.length === 0);
@@ -264,14 +253,14 @@ export class Flattener {
 					continue;
 				}
 			}
-			const isNamed = labels.length > 0 || (rules.tuples && isNamedTuple(item, arrived));
+			const isNamed = labels.length > 0 || isNamedTuple(item, arrived);
 			const isChannel = !isSeries && !isNamed && !(scope.position.isTop && items.length === 1);
 			const position = isChannel ? scope.position.child(String(index + 1), "channel") : scope.position;
 			const inner = { ...scope, position, path: { parent: scope.path, key: index } };
 			if (isRecord(item)) this.record(item, inner, { place: "row", labels });
-			else if (rules.tuples && isNamedTuple(item, arrived)) this.#tuple(item, inner);
+			else if (isNamedTuple(item, arrived)) this.#tuple(item, inner);
 			else if (position.isTop) this.#message.skip("unread", inner.path, item);
-			else if (isDatedRow(item, arrived, rules)) {
+			else if (isDatedRow(item, arrived)) {
 				const dated = { ...inner, time: readDateOrLocal(item[0], arrived) };
 				if (item.length === 2) this.#store(dated, item[1]);
 				else this.#list(item.slice(1), dated, true);
@@ -291,7 +280,7 @@ export class Flattener {
 	): void {
 		const used = [...new Set([...others, ...quantity.nameKeys])];
 		const named = labelsOf(record, used).reduce((at, label) => at.child(label), outer);
-		const { time } = findTime(record, this.#message.arrived, "row", scope.sensor.rules);
+		const { time } = findTime(record, this.#message.arrived, "row");
 		const key = `${time} ${named.name}`;
 		const count = (counts.get(key) ?? 0) + 1;
 		counts.set(key, count);
@@ -319,12 +308,7 @@ export class Flattener {
 		if (place === "body") return { keys: [], time: outer.time };
 		// If the recipe gives the time, a field named `time` that is no date is a value, as in a nested object.
 		const { arrived, rowTime } = this.#message;
-		const { invalid, keys, time } = findTime(
-			record,
-			arrived,
-			rowTime === undefined ? place : "nested",
-			outer.sensor.rules,
-		);
+		const { invalid, keys, time } = findTime(record, arrived, rowTime === undefined ? place : "nested");
 		if (keys.length > 1 && typeof time === "number" && rowTime === undefined)
 			reportOtherTimes(record, keys, readDate(time, arrived) ?? time, outer, arrived);
 		if (invalid === undefined) return { keys, time: time ?? outer.time };
@@ -388,7 +372,7 @@ export class Flattener {
 			? typeByValue(named, value)
 			: typeOfAttribute(inferredAttribute(scope.position.key, value));
 		if (type === STRUCTURED || hasField(value, isSecret)) return undefined;
-		if (type.type === "geolocation" && scope.sensor.rules.positionsOnGlobe && isOffGlobe(value)) {
+		if (type.type === "geolocation" && isOffGlobe(value)) {
 			const { name } = scope.position;
 			scope.sensor.misfit(
 				name,
@@ -466,11 +450,11 @@ const containsRecords = (value: unknown): boolean =>
 	isRecord(value) || (Array.isArray(value) && value.some(isRecord));
 
 /** Whether a list is a date followed by values. */
-const isDatedRow = (item: unknown, arrived: number, { tuples }: Rules): item is unknown[] =>
+const isDatedRow = (item: unknown, arrived: number): item is unknown[] =>
 	Array.isArray(item) &&
 	item.length >= 2 &&
 	readDate(item[0], arrived) !== undefined &&
-	(item.length === 2 || (tuples && readDate(item[1], arrived) === undefined)) &&
+	(item.length === 2 || readDate(item[1], arrived) === undefined) &&
 	!item.some(isObject);
 
 type NamedTuple = [name: string, value: unknown, ...rest: unknown[]];
@@ -484,14 +468,11 @@ const isNamedTuple = (item: unknown, arrived: number): item is NamedTuple =>
 	readDate(item[0], arrived) === undefined;
 
 /** Whether a record, or the first element of a list, says when it was measured. */
-function hasOwnTimes(value: object, arrived: number, rules: Rules): boolean {
+function hasOwnTimes(value: object, arrived: number): boolean {
 	if (isRecord(value))
 		return (
-			findTime(value, arrived, "nested", rules).time !== undefined ||
-			findTimeAxis(value, arrived) !== undefined
+			findTime(value, arrived, "nested").time !== undefined || findTimeAxis(value, arrived) !== undefined
 		);
 	const [first] = value as unknown[];
-	return isRecord(first)
-		? findTime(first, arrived, "row", rules).time !== undefined
-		: isDatedRow(first, arrived, rules);
+	return isRecord(first) ? findTime(first, arrived, "row").time !== undefined : isDatedRow(first, arrived);
 }

@@ -1,5 +1,5 @@
 import type { Flattener, Scope } from "./flatten.ts";
-import { releasedSeriesOf, seriesOf, storedFields } from "./point-secrets.ts";
+import { seriesOf, storedFields } from "./point-secrets.ts";
 import type { Signal } from "./readings.ts";
 
 /** One line of InfluxDB's line protocol. */
@@ -38,8 +38,7 @@ export function addFields(
 
 /** Like {@link addFields}, under the name of the point's series. */
 export function addPoint(point: Point, flattener: Flattener, scope: Scope): ReturnType<typeof addFields> {
-	const series = scope.sensor.rules.allNames ? seriesOf(point) : releasedSeriesOf(point);
-	const position = series.reduce((at, key) => at.child(key), scope.position);
+	const position = seriesOf(point).reduce((at, key) => at.child(key), scope.position);
 	return addFields(point, flattener, { ...scope, position });
 }
 

@@ -39,12 +39,12 @@ function checksumOf(text: string): string {
 
 /** Returns the fields of a point that may be stored. Reports the tags and fields that are hidden. */
 export function storedFields({ fields, tags }: Point, { path, position, sensor }: Scope): Point["fields"] {
-	for (const [key, value] of tags) reportTag(key, value, sensor);
+	for (const [key, value] of tags) if (shownTag(key, value) !== value) reportHidden(key, sensor);
 	const hidden = new Set<string>();
 	const stored: [string, unknown][] = [];
 	for (const [key, value] of fields) {
 		// Home Assistant appends `_str` to the name of a text.
-		if (isCredential(key.replace(/_str$/, ""), value) || (!sensor.rules.allNames && isSecret(key, value))) {
+		if (isCredential(key.replace(/_str$/, ""), value)) {
 			hidden.add(key);
 			sensor.droppedSecret(position.child(key).name, { parent: path, key });
 			continue;
@@ -57,17 +57,6 @@ export function storedFields({ fields, tags }: Point, { path, position, sensor }
 	}
 	// Home Assistant also sends the digits of a text `NAME_str` as the number `NAME`.
 	return hidden.size === 0 ? stored : stored.filter(([key]) => !hidden.has(`${key}_str`));
-}
-
-function reportTag(key: string, value: string, sensor: SensorReadings): void {
-	if (sensor.rules.allNames) {
-		if (shownTag(key, value) !== value) reportHidden(key, sensor);
-	} else if (isSecret(key, value))
-		sensor.dropped(
-			key,
-			key,
-			phrase`The tag "${key}" is ignored, because it has the name of a secret. Series that differ only in this tag share their signals.`,
-		);
 }
 
 function reportHidden(name: string, sensor: SensorReadings): void {

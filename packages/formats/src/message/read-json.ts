@@ -108,14 +108,13 @@ export class JsonReader {
 		const { arrived, isGuessed } = this.#message;
 		const first: unknown = Array.isArray(document) ? document[0] : document;
 		sensor.isNew = false;
-		if (!needsInterpreting(first) || (vendorOf(first, sensor.rules) ?? this.#target.vendor)) return;
+		if (!needsInterpreting(first) || (vendorOf(first) ?? this.#target.vendor)) return;
 		// Such a message may feed only other sensors, which would leave none to store the recipe.
-		if (senderKeys(first, sensor.rules, isGuessed).length > 0) return;
+		if (senderKeys(first, isGuessed).length > 0) return;
 		const { time } = findTime(first, arrived, place);
 		// A date without separators, such as 20270115050000, is centuries away as a Unix time.
 		const hasTime = typeof time === "number" ? time < 2 * arrived : time !== undefined;
-		const varying =
-			isTable && sensor.rules.varyingTimes ? this.#varyingTime(document as JsonRecord[]) : undefined;
+		const varying = isTable ? this.#varyingTime(document as JsonRecord[]) : undefined;
 		const suggested = suggest({ arrived, document, hasTime: hasTime || varying !== undefined });
 		const recipe = { ...sensor.recipe, ...suggested, ...(varying && { time: varying }) };
 		// JSON escapes the characters that the database cannot store.
@@ -192,11 +191,10 @@ export class JsonReader {
 	/** @param applied What the recipe has chosen for each row. */
 	#records(rows: readonly unknown[], place: Place, isTable: boolean, applied?: readonly AppliedRow[]): void {
 		const { arrived, isGuessed, rowTime } = this.#message;
-		const { recipe, rules } = this.#sensor;
+		const { recipe } = this.#sensor;
 		const records = rows.filter(needsInterpreting);
-		const labelsFor = labelKeys(records, arrived, true, rules);
-		const keysOf = (row: JsonRecord) =>
-			place === "message" ? senderKeys(row, rules, isGuessed) : deviceKeys(row, rules);
+		const labelsFor = labelKeys(records, arrived, true);
+		const keysOf = (row: JsonRecord) => (place === "message" ? senderKeys(row, isGuessed) : deviceKeys(row));
 		const isFlat = applied !== undefined && recipe.rows?.path !== undefined;
 		let devices: Set<string> | undefined;
 		const isAlone = (): boolean => {
@@ -213,7 +211,7 @@ export class JsonReader {
 			const { device, time = rowTime } = applied?.[index] ?? {};
 			const chosen = this.#chosenSensor(device);
 			this.#message.rowTime = time;
-			const vendor = isFlat ? undefined : (vendorOf(row, rules) ?? this.#target.vendor);
+			const vendor = isFlat ? undefined : (vendorOf(row) ?? this.#target.vendor);
 			if (vendor !== undefined) {
 				this.#withVendor(row, path, vendor, chosen);
 				continue;
@@ -236,12 +234,12 @@ export class JsonReader {
 			}
 			const before = sensor.readings.length;
 			const labels = labelsFor(row);
-			const mayBeNamed = place === "row" && rules.namedRecords;
+			const mayBeNamed = place === "row";
 			const plain = mayBeNamed ? withPlainName(row) : row;
 			const quantity = mayBeNamed ? namedQuantity(plain, false) : undefined;
 			if (
 				quantity !== undefined &&
-				signalKey(row, rules) === undefined &&
+				signalKey(row) === undefined &&
 				!quantity.nameKeys.some((key) => keys.includes(key))
 			) {
 				const named = [...new Set([...labels, ...quantity.nameKeys])];

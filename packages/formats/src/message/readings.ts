@@ -13,7 +13,6 @@ import {
 	phrase,
 	phraseText,
 	readNumberText,
-	relateUnits,
 	type SensoctoError,
 	STRUCTURED,
 	typeByValue,
@@ -26,7 +25,6 @@ import { isUnitText } from "../recipe/name-units.ts";
 import { typeNamed } from "../recipe/names.ts";
 import { areIncompatible, contradictsDefault, nameWithUnit } from "../recipe/other-units.ts";
 import type { RecipeColumn } from "../recipe/recipe.ts";
-import { CURRENT, RULES, type Rules } from "../recipe/rules.ts";
 import { isBatteryVoltage } from "./battery-volts.ts";
 import { FieldColumn } from "./field-column.ts";
 import { isNumeric, numberIn } from "./field-values.ts";
@@ -68,7 +66,7 @@ export interface SensorSetup {
 export type SetupOf = (sensorId: string) => SensorSetup;
 
 /** The settings of a sensor that does not exist yet. */
-export const NEW_SENSOR: SensorSetup = { recipe: { version: 1, rules: CURRENT }, isNew: true };
+export const NEW_SENSOR: SensorSetup = { recipe: { version: 1 }, isNew: true };
 
 const PLAIN: RecipeColumn = {};
 
@@ -153,7 +151,6 @@ const RECORDING_MS = HOUR_MS;
 /** The part of a message that belongs to one sensor. */
 export class SensorReadings {
 	readonly id: string;
-	readonly rules: Rules;
 	readonly misfits: Misfit[] = [];
 	recipe: StoredRecipe;
 	/** Whether the rows, time and sensor of the recipe are still to be suggested. */
@@ -197,7 +194,6 @@ export class SensorReadings {
 	constructor(id: string, message: Readings) {
 		const { given, isNew = false, recipe } = message.setupOf(id);
 		this.recipe = recipe;
-		this.rules = RULES[recipe.rules ?? CURRENT];
 		this.isNew = isNew;
 		this.#given = given;
 		this.id = id;
@@ -240,7 +236,7 @@ export class SensorReadings {
 	add(signal: Signal, raw: unknown, time: unknown): void {
 		const { name, unit } = signal;
 		let column = this.#columns.get(name);
-		if ((unit !== undefined || column === undefined) && this.#isBatteryVoltage(signal, raw)) {
+		if ((unit !== undefined || column === undefined) && isBatteryVoltage(signal, raw, this.#known)) {
 			const guess = `${name} was read as volts instead of percent, and stored as ${name}_volts.`;
 			if (unit === undefined && isNumeric(raw)) this.#message.note(guess);
 			return this.add({ name: `${name}_volts`, unit: unit ?? "V" }, raw, time);
@@ -290,17 +286,12 @@ export class SensorReadings {
 		const own = this.ownUnit(name);
 		if (own !== undefined && !areIncompatible(stated, own)) return undefined;
 		if (isDefault && !contradictsDefault(stated, unit)) {
-			if (own === undefined && this.rules.separateUnits)
+			if (own === undefined)
 				this.misfit(
 					name,
 					phrase`"${name}" is stored in ${unit}. The unknown unit ${stated} was read as ${unit}.`,
 					unit,
 				);
-			return undefined;
-		}
-		// Earlier releases stored these values in the signal, and alarms depend on it. The units may be two names for one.
-		if (!this.rules.separateUnits && relateUnits(stated, unit) !== "different") {
-			this.misfit(name, phrase`"${name}" is labelled ${unit}, but the device states ${stated}.`, stated);
 			return undefined;
 		}
 		return stated;
@@ -359,12 +350,6 @@ export class SensorReadings {
 	/** Returns whether the recipe skips a field. */
 	skips(field: string): boolean {
 		return this.#storedColumn(field)?.skip === true;
-	}
-
-	#isBatteryVoltage(signal: Signal, value: unknown): boolean {
-		if (!isBatteryVoltage(signal, value, this.#known)) return false;
-		const isLaterRule = signal.unit !== undefined || !isNumeric(value);
-		return this.rules.impliedUnits || !isLaterRule || this.#known(signal.name) === undefined;
 	}
 
 	#decoded(name: string, text: string): string {
@@ -439,7 +424,7 @@ export class SensorReadings {
 		this.#storedCount ??= Object.keys(this.recipe.columns ?? {}).length;
 		if (this.#storedCount + this.#newColumns.size >= LIMITS.attributesPerSensor) return;
 		const isBare = doubt === undefined && (signal.unit ?? unitByValue(raw)) === undefined;
-		const hasDefault = isBare && this.rules.recordedUnits && typeNamed(type ?? name)?.unit;
+		const hasDefault = isBare && typeNamed(type ?? name)?.unit;
 		if (hasDefault && this.#message.known(this.id, name) === undefined) this.#assumedUnits.set(name, true);
 		this.#newColumns.set(name, {
 			...(isNew && doubt === undefined && type !== undefined && { type }),
@@ -491,8 +476,7 @@ export class SensorReadings {
 		if (!areIncompatible(stated, unit)) return this.register({ name, displayName, unit: stated });
 		if (!areIncompatible(stated, this.ownUnit(name) ?? unit)) return this.register(signal);
 		// Before an announcement, only a percentage is assumed.
-		const isChange =
-			type.unit === null || (this.rules.separateUnits && unit !== "%" && contradictsDefault(stated, unit));
+		const isChange = type.unit === null || (unit !== "%" && contradictsDefault(stated, unit));
 		if (isChange && type.shape === "scalar" && !type.waveform) return this.register({ name, displayName });
 		this.misfit(
 			name,

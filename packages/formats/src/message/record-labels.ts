@@ -4,13 +4,11 @@ import {
 	DEVICE_IDS,
 	DEVICE_NAMES,
 	LABEL_NAMES,
-	LATER_LABELS,
 	plainName,
 	roleOf,
 	SERIAL_NAMES,
 	SIGNAL_NAMES,
 } from "../recipe/names.ts";
-import type { Rules } from "../recipe/rules.ts";
 import { isStatusName, isTimeText, isZoneText } from "../recipe/text-kinds.ts";
 import { findTime } from "./record-time.ts";
 
@@ -41,9 +39,6 @@ const ALL_NAMES = new Set(
 const mayHaveLabel = (record: unknown): boolean =>
 	isRecord(record) && Object.keys(record).some((key) => ALL_NAMES.has(plainName(key)));
 
-const under = (rules: Rules, names: readonly string[]): readonly string[] =>
-	rules.moreLabels ? names : names.filter((name) => !LATER_LABELS.has(name));
-
 const hasValue = (record: JsonRecord): boolean =>
 	Object.keys(record).some((key) => roleOf(key, record[key]) === "value");
 
@@ -71,26 +66,25 @@ export function mayName(record: JsonRecord, key: string, isInList: boolean): boo
 }
 
 /** Returns the field that names a record's signal, if the record has a single value. */
-export function signalKey(record: JsonRecord, rules: Rules): string | undefined {
-	return hasValue(record) ? findKey(record, under(rules, SIGNAL_NAMES), isText) : undefined;
+export function signalKey(record: JsonRecord): string | undefined {
+	return hasValue(record) ? findKey(record, SIGNAL_NAMES, isText) : undefined;
 }
 
 /** Returns the fields that identify a record's device. */
-export function deviceKeys(record: JsonRecord, rules: Rules): readonly string[] {
+export function deviceKeys(record: JsonRecord): readonly string[] {
 	if (isText(record.model) && isId(record.id)) return ["model", "id"];
 	// Next to these, `device` is the receiver.
-	if (rules.moreLabels && isText(record.meter) && isId(record.id)) return ["meter", "id"];
+	if (isText(record.meter) && isId(record.id)) return ["meter", "id"];
 	// A number under `sensor` or `node` may be a reading.
-	const key =
-		findKey(record, under(rules, DEVICE_NAMES), isText) ?? findKey(record, under(rules, DEVICE_IDS), isId);
-	return key === undefined || key === signalKey(record, rules) ? [] : [key];
+	const key = findKey(record, DEVICE_NAMES, isText) ?? findKey(record, DEVICE_IDS, isId);
+	return key === undefined || key === signalKey(record) ? [] : [key];
 }
 
 /** Like {@link deviceKeys} for a whole message. On a guessed topic, which devices may share, a name suffices. */
-export function senderKeys(record: JsonRecord, rules: Rules, isGuessed = false): readonly string[] {
+export function senderKeys(record: JsonRecord, isGuessed = false): readonly string[] {
 	if (!mayHaveLabel(record)) return [];
-	const keys = deviceKeys(record, rules);
-	if (keys.length > 0 || !rules.moreLabels) return keys;
+	const keys = deviceKeys(record);
+	if (keys.length > 0) return keys;
 	let key =
 		findKey(record, ADDRESS_NAMES, isHardwareAddress) ??
 		findKey(record, SERIAL_NAMES, (value) => isId(value) && SERIAL_NUMBER.test(String(value)));
@@ -117,17 +111,16 @@ export function labelKeys(
 	items: readonly unknown[],
 	arrived: number,
 	isTopLevel: boolean,
-	rules: Rules,
 ): (record: JsonRecord) => readonly string[] {
 	if (isTopLevel && !items.some(mayHaveLabel)) return () => [];
 	// A single message has no other record from which a name could distinguish it.
 	const records = isTopLevel && items.length === 1 ? [] : items.filter(isRecord);
 	// In a series, a numeric id counts the records. It names a channel only if records share their time.
-	const [first, second] = records.slice(0, 2).map((record) => findTime(record, arrived, "row", rules).time);
+	const [first, second] = records.slice(0, 2).map((record) => findTime(record, arrived, "row").time);
 	const isLabel = (value: unknown, name: string): boolean =>
 		(isText(value) && !UUID.test(value)) ||
 		(typeof value === "number" && (name === "channel" || (name === "id" && first === second)));
-	const shared = under(rules, LABEL_NAMES).find((name) => {
+	const shared = LABEL_NAMES.find((name) => {
 		const values = new Set<unknown>();
 		for (const record of records) {
 			const key = findKey(record, [name], (value) => isLabel(value, name));
@@ -137,16 +130,13 @@ export function labelKeys(
 		}
 		return values.size > (isTopLevel ? 1 : 0);
 	});
-	const distinct =
-		rules.moreLabels && !isTopLevel && shared === undefined && first === second
-			? distinctKey(records, rules)
-			: undefined;
+	const distinct = !isTopLevel && shared === undefined && first === second ? distinctKey(records) : undefined;
 	return (record) => {
 		// Telegraf's JSON format.
 		if (isRecord(record.fields) && isText(record.name))
 			return isRecord(record.tags) ? ["name", "tags"] : ["name"];
-		const devices = deviceKeys(record, rules);
-		const signal = signalKey(record, rules);
+		const devices = deviceKeys(record);
+		const signal = signalKey(record);
 		const subject = shared && findKey(record, [shared], (value) => isLabel(value, shared));
 		const keys = [...(isTopLevel ? [] : devices), subject, signal ?? distinct];
 		return [...new Set(keys)].filter(
@@ -156,10 +146,10 @@ export function labelKeys(
 }
 
 /** Returns the only field that has a different text for each of several single values, whatever it is called. */
-function distinctKey(records: readonly JsonRecord[], rules: Rules): string | undefined {
+function distinctKey(records: readonly JsonRecord[]): string | undefined {
 	const isSingle = records.length === 1;
 	if (records.length === 0 || !records.every(hasValue)) return undefined;
-	if (isSingle && !(rules.singleRecords && hasPlainValue(records[0]!))) return undefined;
+	if (isSingle && !hasPlainValue(records[0]!)) return undefined;
 	const keys = Object.keys(records[0]!).filter((key) => {
 		if (roleOf(key, "") !== undefined || /stat|time|date|qual/i.test(key)) return false;
 		if (isSingle) return isName(records[0]![key]) && !isStatusName(key);

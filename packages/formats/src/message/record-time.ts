@@ -9,7 +9,6 @@ import {
 } from "@sensocto/protocol";
 import { cached } from "../recipe/cached.ts";
 import { DATE_NAMES, EVENT_TIME, LATER_DATE_NAMES, plainName, TIME_NAMES } from "../recipe/names.ts";
-import { CURRENT, RULES, type Rules } from "../recipe/rules.ts";
 import { readTime } from "../time/read-time.ts";
 
 const DAY = /^\d{4}-\d\d-\d\d$/;
@@ -76,21 +75,18 @@ export function findTime(
 	record: JsonRecord,
 	arrived: number,
 	place: "message" | "row" | "nested",
-	rules: Rules = RULES[CURRENT],
 ): RecordTime {
 	if (isFeature(record))
-		return { ...findTime(record.properties, arrived, place, rules), keys: [], invalid: undefined };
+		return { ...findTime(record.properties, arrived, place), keys: [], invalid: undefined };
 	const header =
 		record.header ?? record.Header ?? record.head ?? record.Head ?? record.meta ?? record.metadata;
 	if (header === undefined && Object.keys(record).every((key) => rankOf(key) < 0)) return NO_TIME;
 	const candidates = Object.keys(record)
-		.filter(
-			(key) => rankOf(key) >= 0 && (rules.moreTimes || rankOf(key) < TIME_NAMES.length + DATE_NAMES.length),
-		)
+		.filter((key) => rankOf(key) >= 0)
 		.map((key) => ({
 			key,
 			rank: rankOf(key),
-			value: rules.moreTimes ? unwrapDate(record[key], arrived) : record[key],
+			value: unwrapDate(record[key], arrived),
 		}))
 		.filter(({ value }) => typeof value !== "object" || value === null)
 		.sort((a, b) => a.rank - b.rank);
@@ -107,10 +103,7 @@ export function findTime(
 	const [day, clock] = [DAY, TIME_OF_DAY].map((pattern) => texts.find((text) => pattern.test(text)));
 	if (day !== undefined && (clock !== undefined || place === "row"))
 		time = orLocal(readTime(`${day} ${clock ?? "00:00"}`), clock && `${day} ${clock}`);
-	const inHeader =
-		rules.moreTimes && place !== "nested" && isRecord(header)
-			? findTime(header, arrived, "nested")
-			: undefined;
+	const inHeader = place !== "nested" && isRecord(header) ? findTime(header, arrived, "nested") : undefined;
 	// A name such as `created_at` may date the device instead.
 	if (inHeader?.keys.some((key) => rankOf(key) < TIME_NAMES.length)) time ??= inHeader.time;
 	return { time, keys, invalid: time === undefined ? keys.find((key) => record[key] !== null) : undefined };
@@ -123,15 +116,13 @@ export function findTime(
 export function timesIn(
 	document: unknown,
 	arrived: number,
-): (keys: readonly (string | number)[], rules: Rules) => DeviceTime | undefined {
-	const byRules = new Map<Rules, Map<JsonRecord, DeviceTime | undefined>>();
-	return (keys, rules) => {
-		const times = byRules.get(rules) ?? new Map<JsonRecord, DeviceTime | undefined>();
-		byRules.set(rules, times);
+): (keys: readonly (string | number)[]) => DeviceTime | undefined {
+	const times = new Map<JsonRecord, DeviceTime | undefined>();
+	return (keys) => {
 		let [value, time]: [unknown, DeviceTime | undefined] = [document, undefined];
 		for (const key of keys) {
 			if (isRecord(value)) {
-				if (!times.has(value)) times.set(value, findTime(value, arrived, "nested", rules).time);
+				if (!times.has(value)) times.set(value, findTime(value, arrived, "nested").time);
 				time = times.get(value) ?? time;
 			}
 			value = valueAt(value, [key]);

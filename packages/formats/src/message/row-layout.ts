@@ -17,7 +17,7 @@ export function layoutOf(
 	arrived: number,
 ): RowLayout | undefined {
 	const keys = Object.keys(first);
-	const timeKeys = findTime(first, arrived, "row", sensor.rules).keys;
+	const timeKeys = findTime(first, arrived, "row").keys;
 	const valueKeys = keys.filter((key) => !timeKeys.includes(key));
 	const columns = added.map(({ name, value: stored }, k) => {
 		const { unit, value }: JsonRecord =
@@ -30,7 +30,7 @@ export function layoutOf(
 	return (row) => {
 		if (!isSame(Object.keys(row), keys) || valueKeys.some((key) => typeof row[key] !== "number"))
 			return false;
-		const { keys: found, time } = findTime(row, arrived, "row", sensor.rules);
+		const { keys: found, time } = findTime(row, arrived, "row");
 		if (time === undefined || !isSame(found, timeKeys)) return false;
 		for (const { key, name, unit } of columns)
 			sensor.readings.push({ name, time, value: unit === undefined ? row[key] : { value: row[key], unit } });

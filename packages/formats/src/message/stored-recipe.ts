@@ -9,11 +9,16 @@ export interface StoredRecipe extends Recipe {
 }
 
 /** Returns a recipe as its owner sees it. */
-export function withoutFacts({ assumed_units: _units, series: _series, ...recipe }: StoredRecipe): Recipe {
+export function withoutFacts({
+	assumed_units: _units,
+	rules: _rules,
+	series: _series,
+	...recipe
+}: StoredRecipe): Recipe {
 	return recipe;
 }
 
 /** Returns the parts of a stored recipe that remain when its owner replaces it. */
-export function factsOf({ assumed_units, series }: StoredRecipe): Omit<StoredRecipe, keyof Recipe> {
-	return { ...(assumed_units && { assumed_units }), ...(series && { series }) };
+export function factsOf({ assumed_units, rules, series }: StoredRecipe): Partial<StoredRecipe> {
+	return { ...(assumed_units && { assumed_units }), ...(rules && { rules }), ...(series && { series }) };
 }

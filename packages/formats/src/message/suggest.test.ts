@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import { isSkipped, vendorColumn } from "../recipe/apply-vendor.ts";
-import { RULES } from "../recipe/rules.ts";
 import { VENDORS } from "../recipe/vendors.ts";
 import type { ReadOptions } from "../recording/recording.ts";
 import { fileOf, readAll } from "../testing/read-all.ts";
@@ -69,9 +68,7 @@ describe("the recipes of vendors", () => {
 		]);
 	});
 
-	it("apply a column from its release on", () => {
-		const unitIn = (release: "1.0" | "1.1") =>
-			vendorColumn(VENDORS.tasmotaSensor, "SR04_Distance_2", RULES[release])?.unit;
-		expect([unitIn("1.0"), unitIn("1.1")]).toEqual([undefined, "cm"]);
+	it("apply a column to a numbered channel", () => {
+		expect(vendorColumn(VENDORS.tasmotaSensor, "SR04_Distance_2")?.unit).toBe("cm");
 	});
 });

@@ -11,7 +11,6 @@ import {
 } from "../recipe/names.ts";
 import type { Recipe } from "../recipe/recipe.ts";
 import { fieldsOf, KEY_FIELD } from "../recipe/row-fields.ts";
-import { CURRENT, RULES } from "../recipe/rules.ts";
 import { containersOf } from "../recipe/select-rows.ts";
 import { MIN_KEYED_ROWS } from "../table/json-table.ts";
 import { findRecordTimes } from "../table/record-times.ts";
@@ -103,6 +102,6 @@ function sensorOfRows(records: readonly JsonRecord[], arrived: number): Suggesti
 	const ids = idsIn(field);
 	// The first device that sends alone stays in the addressed sensor.
 	if (ids.length === 1) return { sensor: { field, own: String(ids[0]) } };
-	const hasLabels = labelKeys(records, arrived, true, RULES[CURRENT])(records[0]!).length > 0;
+	const hasLabels = labelKeys(records, arrived, true)(records[0]!).length > 0;
 	return ids.every(isId) && !hasLabels ? { sensor: { field } } : {};
 }

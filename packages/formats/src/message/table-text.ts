@@ -1,7 +1,6 @@
 import { type JsonRecord, LIMITS, readNumberText, readState, readTimestamp } from "@sensocto/protocol";
 import { isTimeName, roleOf } from "../recipe/names.ts";
 import type { Recipe } from "../recipe/recipe.ts";
-import { CURRENT, RULES, type Rules } from "../recipe/rules.ts";
 import { Reading } from "../recording/recording.ts";
 import { isUnreadable } from "../recording/unreadable.ts";
 import { isComment, tidy } from "../table/cells.ts";
@@ -46,23 +45,19 @@ interface Column {
  * A plain table is CSV (RFC 4180, or separated by semicolons or tabs) with the header in its first line that does not start
  * with `#`, or below a title. Any other layout that a file can have, including a log, is read if its rows have dates.
  */
-export function readTable(
-	text: string,
-	rows: Recipe["rows"] = {},
-	rules: Rules = RULES[CURRENT],
-): Table | undefined {
+export function readTable(text: string, rows: Recipe["rows"] = {}): Table | undefined {
 	const hint = SEPARATOR_HINT.exec(text);
-	if (hint !== null) return readTable(text.slice(hint[0].length), { delimiter: hint[1], ...rows }, rules);
-	const plain = plainTable(text, rows, rules);
+	if (hint !== null) return readTable(text.slice(hint[0].length), { delimiter: hint[1], ...rows });
+	const plain = plainTable(text, rows);
 	const first = Object.values(plain?.rows[0] ?? {}).map(String);
-	const hasUnitRow = rules.fileNames && isUnitRow(first) && !first.some(isValue);
+	const hasUnitRow = isUnitRow(first) && !first.some(isValue);
 	if (plain !== undefined && !hasUnitRow && !plain.hasTitle) return plain;
-	const table = rules.fileNames ? suggestedTable(text, rows.delimiter, rules) : undefined;
+	const table = suggestedTable(text, rows.delimiter);
 	return table !== undefined && findRecordTimes(table.rows) !== undefined ? table : plain;
 }
 
 /** Reads a text with the layout that the import would suggest. */
-function suggestedTable(text: string, delimiter: string | undefined, rules: Rules): Table | undefined {
+function suggestedTable(text: string, delimiter: string | undefined): Table | undefined {
 	const lines = text.split(/\r\n?|\n/);
 	const sample = text.slice(0, SAMPLE.length).split(/\r\n?|\n/, SAMPLE.lines);
 	if (delimiter === undefined && isLog(sample)) return logRecords(lines);
@@ -79,8 +74,7 @@ function suggestedTable(text: string, delimiter: string | undefined, rules: Rule
 		const rows = readCells(body.map((line) => tidy(line, separator)).join("\n"), separator);
 		return tableOf(
 			columns,
-			rules.repeatedHeaders ? rows.filter((row) => !repeatedBy(row, titleRows)) : rows,
-			rules,
+			rows.filter((row) => !repeatedBy(row, titleRows)),
 		);
 	} catch (error) {
 		if (isUnreadable(error)) return undefined;
@@ -101,14 +95,13 @@ function logRecords(lines: readonly string[]): Table {
 function plainTable(
 	text: string,
 	{ delimiter, split }: NonNullable<Recipe["rows"]>,
-	rules: Rules,
 ): (Table & { hasTitle?: true }) | undefined {
 	const lines = text.replace(/^#.*(\r?\n|$)/gm, "").trimStart();
 	const head = lines.slice(0, lines.search(/\r?\n|$/));
 	// A single column has no separator, so that `21,5` stays one cell.
 	const separator = delimiter ?? [";", "\t", ","].find((sign) => head.includes(sign)) ?? ";";
 	const all = readCells(lines, separator);
-	const header = split ? 0 : headerIndex(all, rules);
+	const header = split ? 0 : headerIndex(all);
 	const [names = [], ...rows] = all.slice(header);
 	if (
 		rows.length === 0 ||
@@ -121,16 +114,16 @@ function plainTable(
 	if (!split && !rows.some((cells) => cells.some(isValue))) return undefined;
 	const numbered = numbering();
 	const columns = names.map((title) => {
-		const { name, unit } = splitTitle(title, rules);
-		return { name: rules.titledTables ? numbered(name) : name, unit };
+		const { name, unit } = splitTitle(title, "message");
+		return { name: numbered(name), unit };
 	});
 	const isHeader = (cells: readonly string[]): boolean => names.every((name, at) => cells[at] === name);
-	const data = rules.repeatedHeaders ? rows.filter((cells) => !isHeader(cells)) : rows;
-	return { ...tableOf(columns, data, rules), ...(header > 0 && { hasTitle: true }) };
+	const data = rows.filter((cells) => !isHeader(cells));
+	return { ...tableOf(columns, data), ...(header > 0 && { hasTitle: true }) };
 }
 
 /** Returns the index of the header. Rows above it are titles, which a spreadsheet pads with separators. */
-function headerIndex(rows: readonly string[][], { titledTables }: Rules): number {
+function headerIndex(rows: readonly string[][]): number {
 	const filled = (row: readonly string[]): number => row.filter(Boolean).length;
 	let header = 0;
 	for (let index = 1; index < Math.min(rows.length, MAX_TITLE_ROWS); index++) {
@@ -138,7 +131,7 @@ function headerIndex(rows: readonly string[][], { titledTables }: Rules): number
 		if (isValue(row[0]!) || row.some((cell, at) => isValue(cell) && isTimeTitle(above[at] ?? ""))) break;
 		if (row.some(isValue) || isUnitRow(row) || row.join() === above.join()) continue;
 		const isPadded = row.length === above.length && filled(row) >= 2 * filled(above);
-		if (isPadded || (titledTables && row.some(isTimeTitle))) header = index;
+		if (isPadded || row.some(isTimeTitle)) header = index;
 	}
 	return header;
 }
@@ -146,8 +139,8 @@ function headerIndex(rows: readonly string[][], { titledTables }: Rules): number
 const isLong = (cells: readonly string[], header: readonly unknown[]): boolean =>
 	cells.slice(header.length).some((cell) => cell !== "");
 
-function tableOf(stated: readonly Column[], rows: readonly string[][], rules: Rules): Table {
-	const columns = rules.statedDegrees ? stated.map(withoutDegrees) : stated;
+function tableOf(stated: readonly Column[], rows: readonly string[][]): Table {
+	const columns = stated.map(withoutDegrees);
 	return {
 		rows: rows.map((cells) => recordOf(columns, cells)),
 		longRow: rows.findIndex((cells) => isLong(cells, columns)) + 1 || undefined,

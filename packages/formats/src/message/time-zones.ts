@@ -62,7 +62,7 @@ export function placeTimes(sensor: SensorReadings, message: Readings, offsetOf: 
 	const texts = new Set(local.map(({ time }) => time));
 	const dates = new Map([...texts].map((text) => [text, readDate(text, arrived)!]));
 	const chosen = sensor.recipe.time?.zone ?? sensor.parent?.recipe.time?.zone;
-	if (chosen !== undefined || sensor.hasExactTimes || !(sensor.rules.learnedZones || sensor.isLive)) {
+	if (chosen !== undefined || sensor.hasExactTimes) {
 		const zone = chosen ?? "UTC";
 		const read = (nearMs: number): number[] => {
 			const clock = new LocalClock(zone, nearMs);

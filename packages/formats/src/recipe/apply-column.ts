@@ -1,6 +1,5 @@
 import { readNumberText, scaled } from "@sensocto/protocol";
-import type { Recipe, RecipeColumn } from "./recipe.ts";
-import type { Rules } from "./rules.ts";
+import type { Recipe, RecipeColumn, Source } from "./recipe.ts";
 
 /** A text with exactly one number, such as `about 72 beats`. */
 const ONE_NUMBER = /^\D*?(-?(?:\d+(?:[.,]\d+)?|(?<!\p{L})\.\d+))\D*$/u;
@@ -25,12 +24,11 @@ export const hasTextCodes = ({ missing = [], states }: RecipeColumn = {}): boole
 	states !== undefined || missing.some((code) => typeof code === "string");
 
 /** Compiles a column. Codes for "missing" apply first, then states, and the factor and offset to any other number. */
-export function applyColumn(column: RecipeColumn, rules?: Rules): ColumnReader {
+export function applyColumn(column: RecipeColumn, source: Source = "message"): ColumnReader {
 	const { factor = 1, missing = [], offset = 0, states = {}, type } = column;
+	// From a device, `error 5` is no reading.
 	const findsNumbers =
-		rules?.numbersInText === true &&
-		type !== "structured" &&
-		(type ?? column.factor ?? column.offset) !== undefined;
+		source === "file" && type !== "structured" && (type ?? column.factor ?? column.offset) !== undefined;
 	const codes = new Map<number | string, unknown>();
 	for (const [code, state] of Object.entries(states)) codes.set(keyOf(code), state);
 	for (const code of missing) codes.set(keyOf(code), null);

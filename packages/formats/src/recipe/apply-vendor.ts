@@ -1,5 +1,4 @@
 import { type JsonRecord, valueAt } from "@sensocto/protocol";
-import type { Release, Rules } from "./rules.ts";
 import { VENDORS, type VendorColumn, type VendorRecipe } from "./vendors.ts";
 
 /** A vendor's recipe, with what one device has added to it. */
@@ -25,9 +24,6 @@ function matches(names: string, name: string, kind: keyof typeof PATTERNS): bool
 	return pattern.test(name);
 }
 
-const applies = ({ since = "1.0" }: { readonly since?: Release }, { release }: Rules): boolean =>
-	since <= release;
-
 /** Returns whether a vendor's field is no reading. */
 export const isSkipped = (vendor: Vendor | undefined, name: string): boolean =>
 	vendor?.skip !== undefined && matches(vendor.skip, name, "whole");
@@ -37,9 +33,8 @@ export const isUnlisted = (vendor: Vendor | undefined, name: string): boolean =>
 	vendor?.only !== undefined && !matches(vendor.only, name, "whole");
 
 /** Returns a vendor's column for a signal. */
-export function vendorColumn({ columns }: Vendor, name: string, rules: Rules): VendorColumn | undefined {
-	for (const names in columns)
-		if (matches(names, name, "ending") && applies(columns[names]!, rules)) return columns[names];
+export function vendorColumn({ columns }: Vendor, name: string): VendorColumn | undefined {
+	for (const names in columns) if (matches(names, name, "ending")) return columns[names];
 	return undefined;
 }
 
@@ -52,12 +47,11 @@ const BY_CONTENT = Object.values<VendorRecipe>(VENDORS).flatMap((vendor) => {
 });
 
 /** Returns the vendor's recipe that recognises a message by its content. */
-export function vendorOf(message: JsonRecord, rules: Rules): VendorRecipe | undefined {
-	return BY_CONTENT.find(
-		({ vendor, tests }) =>
-			tests.every(({ keys, values }) => {
-				const value = valueAt(message, keys);
-				return value !== undefined && (values === true || values.includes(value as string));
-			}) && applies(vendor, rules),
+export function vendorOf(message: JsonRecord): VendorRecipe | undefined {
+	return BY_CONTENT.find(({ tests }) =>
+		tests.every(({ keys, values }) => {
+			const value = valueAt(message, keys);
+			return value !== undefined && (values === true || values.includes(value as string));
+		}),
 	)?.vendor;
 }

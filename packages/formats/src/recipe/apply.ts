@@ -20,7 +20,6 @@ import {
 	roleFields,
 	splitFields,
 } from "./row-fields.ts";
-import { CURRENT, RULES } from "./rules.ts";
 import { type Location, nameOfRows, type SelectedRow, selectRows } from "./select-rows.ts";
 import { splitText } from "./split-text.ts";
 
@@ -170,7 +169,7 @@ function outerFields(isSecret: IsSecret): (location: Location | undefined) => Sc
 
 /** Splits a row's text fields. If a rate or a list of times applies, returns one row per element of its lists. */
 function expand(row: JsonRecord, recipe: Recipe, context: MessageContext): JsonRecord[] {
-	const { rows, rules = CURRENT, time } = recipe;
+	const { rows, time } = recipe;
 	const fields = fieldsOf(row, context.isSecret);
 	const parts = new Map<string, unknown>();
 	for (const field of splitFields(rows)) {
@@ -180,7 +179,7 @@ function expand(row: JsonRecord, recipe: Recipe, context: MessageContext): JsonR
 			continue;
 		}
 		consume([fields], field);
-		for (const [label, value] of splitText(String(text), field, RULES[rules], rows?.delimiter))
+		for (const [label, value] of splitText(String(text), field, "message", rows?.delimiter))
 			parts.set(parts.has(label) ? `${field}_${label}` : label, value);
 	}
 	if (parts.size > 0) return [{ ...row, ...Object.fromEntries(parts) }];

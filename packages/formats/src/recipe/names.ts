@@ -95,7 +95,7 @@ export const TIME_NAMES: readonly string[] = words("timestamp timems time ts dat
 export const DATE_NAMES: readonly string[] = words(`timestampms tst dateutc utc epoch unixtime unix measuredat
 	recordedat observedat sampledat startdate starttime createdat receivedat publishedat timestamps times t dt`);
 
-/** The names that the rule `moreTimes` adds to {@link DATE_NAMES}. */
+/** Like {@link DATE_NAMES}, but they rank lower. */
 export const LATER_DATE_NAMES: readonly string[] = words(
 	"when measured recorded observed sampled samplerecorded",
 );
@@ -161,11 +161,6 @@ export const LABEL_NAMES: readonly string[] = words("name n sensor label title i
 /** Fields that name the signal of a record that has a single value. */
 export const SIGNAL_NAMES: readonly string[] = words(
 	"name n sensor label type valuetype key metric variable parameter comp",
-);
-
-/** The names in the lists above that apply only with the rule `moreLabels`. */
-export const LATER_LABELS: ReadonlySet<string> = new Set(
-	words("devicemac stationid deveui deviceeui imei serialno serialnumber title comp"),
 );
 
 /** Returns the attribute type that a name implies. */

@@ -1,5 +1,5 @@
 import { readNumberText } from "@sensocto/protocol";
-import type { Rules } from "./rules.ts";
+import type { Source } from "./recipe.ts";
 
 /** A value in a text, with its label if it has one. */
 type Part = readonly [label: string | undefined, value: string];
@@ -19,19 +19,25 @@ const RUNS_ON = /^(?:[-+]?\d[^=]*)?= ?[-+]?\d/;
  * Splits `a=1,b=2`, `a: 1; b: 2` or `1,2` at its separator. If that leaves the values unclear, as in `[1, 2]` or `120/80`,
  * it returns the numbers in the text. A value without a label, or with a repeated one, is numbered.
  */
-export function splitText(text: string, name: string, rules: Rules, delimiter?: string): Map<string, string> {
+export function splitText(
+	text: string,
+	name: string,
+	source: Source,
+	delimiter?: string,
+): Map<string, string> {
 	let separated = separatedParts(text.trim(), delimiter);
 	// The delimiter may be that of the table around the text.
 	if (delimiter !== undefined && separated.length === 1 && readNumberText(separated[0]![1]) === "words") {
 		const others = separatedParts(text.trim(), undefined);
 		if (areClear(others)) separated = others;
 	}
-	const parts = (rules.wordsInSplit ? isBroken(text.trim(), separated) : !areClear(separated))
+	// In a message, a word without a label is a value, and a label can have several words.
+	const parts = (source === "message" ? isBroken(text.trim(), separated) : !areClear(separated))
 		? Array.from(text.matchAll(AMONG_TEXT), ([, label, value]): Part => [label, value!])
 		: separated;
 	const values = new Map<string, string>();
 	for (const [at, [label, value]] of parts.entries()) {
-		const numbered = [label ?? name, at + 1].join(rules.spacesInNames ? " " : "_");
+		const numbered = [label ?? name, at + 1].join(source === "file" ? " " : "_");
 		if (value !== "") values.set(label === undefined || values.has(label) ? numbered : label, value);
 	}
 	return values;

@@ -9,8 +9,7 @@ import {
 import { typicalInterval } from "../recording/beat-signals.ts";
 import { splitName } from "./name-units.ts";
 import { BEAT_NAME, typeNamed } from "./names.ts";
-import type { RecipeColumn } from "./recipe.ts";
-import { FILE_RULES, type Rules } from "./rules.ts";
+import type { RecipeColumn, Source } from "./recipe.ts";
 
 /** Minimum rate of a waveform in Hz. Wristbands sample skin conductance at 4 Hz. */
 export const MIN_WAVEFORM_HZ = 3.5;
@@ -37,18 +36,18 @@ export interface ColumnSample {
 export function suggestColumn(
 	name: string,
 	sample: ColumnSample = {},
-	rules: Rules = FILE_RULES,
+	source: Source = "file",
 ): RecipeColumn {
 	const stated = sample.unit ?? undefined;
 	const { bare, unit } =
 		stated === undefined ? splitName(name) : { bare: name, unit: unitMeant(stated, name) };
-	const type = typeOfName(name, bare, { ...sample, unit }, rules);
+	const type = typeOfName(name, bare, { ...sample, unit }, source);
 	if (type === undefined) {
 		const listed = listedWithUnit(name);
 		if (listed !== undefined && (unit ?? listed.unit) === listed.unit) return listed;
 		return { type: isTemperature(name, unit) ? "temperature" : undefined, unit };
 	}
-	const needsUnit = !rules.assumedUnits && (type === "temperature" || type === "pressure");
+	const needsUnit = source === "message" && (type === "temperature" || type === "pressure");
 	return { type: needsUnit && unit === undefined ? undefined : type, unit };
 }
 
@@ -56,7 +55,7 @@ export function suggestColumn(
 const unitMeant = (unit: string, name: string): string =>
 	unit === "G" && /acc|grav/i.test(name) ? "g" : unit;
 
-function typeOfName(name: string, bare: string, sample: ColumnSample, rules: Rules): string | undefined {
+function typeOfName(name: string, bare: string, sample: ColumnSample, source: Source): string | undefined {
 	const { rateHz = null, siblings, unit = null, values = new Float64Array(0) } = sample;
 	if (siblings?.hasElectrodes && isShortElectrode(bare)) return "eeg";
 	const guess = (text: string) => guessSignalType({ name: text, rateHz, unit }, siblings?.hasLeads);
@@ -65,7 +64,7 @@ function typeOfName(name: string, bare: string, sample: ColumnSample, rules: Rul
 	if (type === undefined || listed === undefined || isWaveform(type)) return type;
 	// The catalogue lists `heartbeat` as an ECG, but people also use it for a heart rate.
 	const isRate = unit !== null || ((rateHz ?? 0) < MIN_WAVEFORM_HZ && !contradicts(type, values));
-	return rules.valuesDecide && type !== listed && isRate ? type : undefined;
+	return source === "file" && type !== listed && isRate ? type : undefined;
 }
 
 const STATISTIC = /^(?:mean|avg|average|median|min|max|sd|std|stdev|var|range|delta|diff)$/i;

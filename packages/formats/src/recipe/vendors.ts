@@ -1,5 +1,4 @@
 import type { RecipeColumn } from "./recipe.ts";
-import type { Release } from "./rules.ts";
 
 /**
  * Signal names, separated by spaces. `*` is any part of a word, `**` any text, `?` one character, and `#` a digit. A name
@@ -10,16 +9,12 @@ type Names = string;
 /** The documented properties of a field of a device family. */
 export interface VendorColumn extends Pick<RecipeColumn, "name" | "type"> {
 	readonly unit?: string | undefined;
-	/** The first release whose sensors use it. */
-	readonly since?: Release;
 }
 
 /** The recipe of a device family, as plain data. A sensor's own recipe takes precedence. Paths are keys joined by dots. */
 export interface VendorRecipe {
 	/** The paths that identify a message, each with its allowed values or `true` for any. Absent if only the topic does. */
 	readonly when?: Readonly<Record<string, true | readonly string[]>>;
-	/** The first release whose sensors use it. */
-	readonly since?: Release;
 	readonly rows?: {
 		/** The readings. Everything else is envelope. */
 		readonly path: string;
@@ -38,8 +33,8 @@ export interface VendorRecipe {
 		/** The field with a device's display name. */
 		readonly name_field?: string | undefined;
 	};
-	/** Where the family states its units: in `names` and neighbouring fields, under all rules, or only by `discovery`. */
-	readonly units?: "names" | "discovery";
+	/** Set if the family states its units only by discovery. */
+	readonly units?: "discovery";
 	/** By the last words of a name, which a channel number may follow. The first match applies. */
 	readonly columns?: Readonly<Record<Names, VendorColumn>>;
 	/** Fields that are no readings. */
@@ -53,11 +48,10 @@ const HUMIDITY = { type: "humidity" };
 const BATTERY = { type: "battery" };
 
 const TASMOTA_SENSOR: VendorRecipe = {
-	units: "names",
 	time: { first_of: ["Time"], clock: "live" },
 	skip: "Time ?**Unit **_TotalStartTime",
 	columns: {
-		Distance: { unit: "cm", since: "1.1" },
+		Distance: { unit: "cm" },
 		Illuminance: { unit: "lux" },
 		Power: { unit: "W" },
 		ApparentPower: { unit: "VA" },
@@ -76,7 +70,6 @@ const TASMOTA_STATE: VendorRecipe = {
 };
 
 const SHELLY_GEN_1: VendorRecipe = {
-	units: "names",
 	columns: {
 		aprt_power: { unit: "VA" },
 		reactive_power: { unit: "var" },
@@ -100,7 +93,6 @@ const SHELLY: VendorRecipe = {
 };
 
 const RTL_433: VendorRecipe = {
-	units: "names",
 	sensor: { fields: ["type", "model", "subtype", "channel", "id"] },
 	time: { first_of: ["time"], clock: "live" },
 	skip: "time type model subtype channel id mic mod protocol sequence_num message_type",
@@ -186,7 +178,6 @@ export const VENDORS = {
 		time: { first_of: ["publishedAt"], clock: "reliable" },
 	},
 	helium: {
-		since: "1.1",
 		when: { dev_eui: true, hotspots: true },
 		rows: { path: "decoded.payload" },
 		sensor: { fields: ["dev_eui"], name_field: "name" },
@@ -195,13 +186,11 @@ export const VENDORS = {
 	rtl433: { ...RTL_433, when: { time: true, model: true, id: true } },
 	rtl433Channel: { ...RTL_433, when: { time: true, model: true, channel: true } },
 	meshtastic: {
-		since: "1.1",
 		when: { type: ["telemetry", "position"], from: true, sender: true },
 		rows: { path: "payload" },
 		sensor: { fields: ["from"] },
 	},
 	davis: {
-		since: "1.1",
 		when: { "data.conditions.0.lsid": true },
 		columns: { "temp temp_in dew_point": { unit: "°F" } },
 	},
@@ -218,7 +207,6 @@ export const VENDORS = {
 	},
 	// Ecowitt and Ambient Weather use the field names of Weather Underground's protocol.
 	weatherStation: {
-		units: "names",
 		when: { dateutc: true },
 		skip: "dateutc runtime heap interval",
 		columns: {

@@ -1,7 +1,7 @@
 import { isUnit } from "@sensocto/protocol";
 import { isCellUnit } from "../recipe/name-units.ts";
 import { TIME_NAME } from "../recipe/names.ts";
-import { FILE_RULES, type Rules } from "../recipe/rules.ts";
+import type { Source } from "../recipe/recipe.ts";
 import { cellsOf, SEPARATORS, textOfCell, withoutQuoted } from "./cells.ts";
 import type { KnownLayout, TablePreamble } from "./table-layout.ts";
 
@@ -102,9 +102,9 @@ export function numbering(): (name: string) => string {
 }
 
 /** Splits a header into its name and its unit. */
-export function splitTitle(title: string, rules: Rules = FILE_RULES): { name: string; unit: string | null } {
+export function splitTitle(title: string, source: Source = "file"): { name: string; unit: string | null } {
 	const [, plain, square, round] = WITH_UNIT.exec(title) ?? [];
-	const unit = square ?? (rules.unitsInParentheses && round !== undefined && isUnit(round) ? round : null);
+	const unit = square ?? (source === "file" && round !== undefined && isUnit(round) ? round : null);
 	if (unit === null) return { name: title, unit };
 	return { name: plain!, unit: INDEX.test(unit) ? null : unit };
 }

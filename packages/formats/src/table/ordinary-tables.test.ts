@@ -2,7 +2,6 @@ import { describe, expect, it } from "vitest";
 import { readTable } from "../message/table-text.ts";
 import { openRecordings } from "../open/open-recordings.ts";
 import { surveyFiles } from "../open/survey.ts";
-import { RULES } from "../recipe/rules.ts";
 import { Reading, type ReadOptions } from "../recording/recording.ts";
 import { fileOf, NOW, readAll } from "../testing/read-all.ts";
 import { MAX_IMPORTED_SIGNALS } from "./signal-limit.ts";
@@ -131,13 +130,12 @@ describe("a header that is repeated", () => {
 		expect(messages).toContain("line 8");
 	});
 
-	it("is skipped in a message, except by the rules of 1.3", () => {
+	it("is skipped in a message", () => {
 		const text = "a,b\n1,2\na,b\n3,4";
 		expect(readTable(text)?.rows).toEqual([
 			{ a: 1, b: 2 },
 			{ a: 3, b: 4 },
 		]);
-		expect(readTable(text, {}, RULES["1.3"])?.rows).toHaveLength(3);
 	});
 });
 

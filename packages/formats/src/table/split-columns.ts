@@ -1,5 +1,4 @@
 import { namedFields, nameInMessage, splitFields } from "../recipe/row-fields.ts";
-import { FILE_RULES } from "../recipe/rules.ts";
 import { splitText } from "../recipe/split-text.ts";
 import type { Reading } from "../recording/recording.ts";
 import type { TableRows } from "./suggest-rows.ts";
@@ -18,9 +17,7 @@ export function withSplitColumns(table: TableRows, reading: Reading): TableRows 
 	const splits: SplitColumn[] = [];
 	for (const [source, field] of fields.entries()) {
 		if (!hasName(field, splitFields(recipe.rows))) continue;
-		const labels = new Set(
-			data.flatMap((row) => [...splitText(row[source] ?? "", field, FILE_RULES).keys()]),
-		);
+		const labels = new Set(data.flatMap((row) => [...splitText(row[source] ?? "", field, "file").keys()]));
 		for (const label of labels)
 			if (hasName(label, named) && !fields.includes(label))
 				splits.push({ source, field, label, index: fields.length + splits.length });
@@ -40,7 +37,7 @@ export function withSplitColumns(table: TableRows, reading: Reading): TableRows 
 export function withSplitCells(cells: string[], splits: readonly SplitColumn[]): string[] {
 	for (const { field, index, label, source } of splits) {
 		while (cells.length < index) cells.push("");
-		cells.splice(index, 0, splitText(cells[source]!, field, FILE_RULES).get(label) ?? "");
+		cells.splice(index, 0, splitText(cells[source]!, field, "file").get(label) ?? "");
 	}
 	return cells;
 }

@@ -125,13 +125,14 @@ const columnSchema = z.strictObject({
 /** Describes how a file or a device's messages are read. Each absent part is suggested. */
 export const recipeSchema = z.strictObject({
 	version: z.literal(1),
-	rules: z
-		.enum(["1.0", "1.1", "1.2", "1.3", "1.4", "1.7"])
-		.optional()
-		.describe("For messages, the release whose rules supply the absent parts."),
+	rules: z.string().max(LIMITS.nameLength).optional().describe("Ignored, and never returned."),
 	rows: rowsSchema.optional(),
 	time: timeSchema.optional(),
 	sensor: sensorSchema.optional(),
+	keep_late_lines: z
+		.boolean()
+		.optional()
+		.describe("In line protocol, late lines with the same timestamp are separate samples."),
 	columns: limitedRecord(field, columnSchema, RECIPE_LIMITS.columns).optional().describe("By source field."),
 });
 

@@ -46,7 +46,6 @@ export function deviceRoutesPart({ clock, config, parts }: Base, server: ServerP
 				recipes,
 				registry,
 				scales,
-				gate: server.database.gate,
 				directory: sensors.directory,
 			});
 			await shareRoutes(app, { mqtt, places: share.places, root: share.root });

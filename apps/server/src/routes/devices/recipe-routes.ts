@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Recipe } from "@sensocto/formats";
-import { factsOf, withoutFacts } from "@sensocto/formats/messages";
+import { factsOf, NEW_SENSOR, withoutFacts } from "@sensocto/formats/messages";
 import { SensoctoError } from "@sensocto/protocol";
 import {
 	recipePreviewSchema,
@@ -22,7 +22,6 @@ import type { RecentInput, RecentMessages } from "../../web/payloads/recent-mess
 import { changedLabels, type Labels, previewRecipe, textOf } from "../../web/payloads/recipe-preview.ts";
 import type { Recipes } from "../../web/payloads/recipes.ts";
 import { redact } from "../../web/payloads/redact.ts";
-import { newSensor, type SenderRecipesContext } from "../../web/payloads/sender-recipes.ts";
 import type { SignalScales } from "../../web/payloads/signal-scales.ts";
 import { adoptedRecipe, type TopicRecipe } from "../../web/payloads/similar-recipes.ts";
 import { sensorParams } from "../sensors/sensor-routes.ts";
@@ -32,7 +31,6 @@ import { ownersFor } from "./mapping-routes.ts";
 interface RecipeRoutesContext
 	extends Pick<SensorIndexPart, "given" | "idResolver" | "ownership" | "registry"> {
 	readonly directory: Ref<SensorsStateAgent>;
-	readonly gate: SenderRecipesContext["gate"];
 	readonly reader: MessageReader;
 	readonly recent: RecentMessages;
 	readonly recipes: Recipes;
@@ -103,8 +101,8 @@ export async function recipeRoutes(app: TypedApp, context: RecipeRoutesContext):
 	/** Completes a requested recipe, and compares it with the stored one. */
 	function change(sensorId: string, requested: Recipe) {
 		const record = recordOf(sensorId);
-		const before = recipes.get(sensorId) ?? newSensor(context.gate).recipe;
-		const recipe = { rules: before.rules, columns: {}, ...requested, ...factsOf(before) };
+		const before = recipes.get(sensorId) ?? NEW_SENSOR.recipe;
+		const recipe = { columns: {}, ...withoutFacts(requested), ...factsOf(before) };
 		const { attributes } = directory.get().show(sensorId);
 		return { attributes, recipe, record, labels: changedLabels(before, recipe, attributes) };
 	}

@@ -2,7 +2,7 @@ import { NEW_SENSOR } from "@sensocto/formats/messages";
 import { describe, expect, it } from "vitest";
 import { TestDevice } from "./testing/test-device.ts";
 
-const OLD = { version: 1, rules: "1.4", columns: {} } as const;
+const OLD = { version: 1, columns: {} } as const;
 
 async function sent(path: string, bodies: (string | object)[], device = new TestDevice()): Promise<string[]> {
 	for (const body of bodies) await device.send(path, body);
@@ -31,14 +31,6 @@ it("keeps a number plain in a signal that began with a word", async () => {
 });
 
 describe("a value in another unit", () => {
-	it("stays in the signal of an earlier release, if the units may be the same", async () => {
-		const device = new TestDevice();
-		device.recipes.set("a", OLD);
-		const bodies = ["lpm", "L/min"].map((unit, value) => ({ flow: { value, unit } }));
-		expect(await sent("/a", bodies, device)).toEqual(["flow lpm [0,1]"]);
-		expect(device.misfits).toEqual([expect.stringContaining("the device states L/min")]);
-	});
-
 	it.each([
 		["L", "gal"],
 		["MB", "GiB"],
@@ -120,12 +112,6 @@ describe("a value in another unit", () => {
 		const device = new TestDevice();
 		expect(await sent("/a", [{ temp: { value: 20, unit: "Ré" } }], device)).toEqual(["temp °C [20]"]);
 		expect(device.misfits).toEqual([expect.stringContaining("unknown unit Ré")]);
-	});
-
-	it("stays in a signal that an earlier release may have labelled wrongly, and is reported", async () => {
-		const device = new TestDevice({ recipe: OLD }, [["a", "pressure", "pressure", "hPa"]]);
-		expect(await sent("/a", [pressure(1, "atm")], device)).toEqual(["pressure hPa [1]"]);
-		expect(device.misfits).toEqual(['"pressure" is labelled hPa, but the device states atm.']);
 	});
 
 	it("is converted to the unit with which the owner has corrected an assumed one", async () => {
@@ -210,13 +196,6 @@ describe("a position", () => {
 			expect(JSON.stringify(device.signals)).toMatch(/304\.8|"ft",\[1000\]/);
 		},
 	);
-
-	it("stays one signal in a sensor of an earlier release, whatever its latitude", async () => {
-		const device = new TestDevice();
-		device.recipes.set("a", OLD);
-		await device.send("/a", { gps: { lat: 105_000_000, lon: 205_000_000 } });
-		expect(device.signals.map(([, id]) => id)).toEqual(["gps"]);
-	});
 
 	it("is stored as numbers if its latitude is out of range", async () => {
 		const device = new TestDevice();

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { TestDevice } from "./testing/test-device.ts";
 
 const KEY = "9c1d4e7b8a550d6e4711";
-const OLD = { version: 1, rules: "1.4", columns: {} } as const;
+const OLD = { version: 1, columns: {} } as const;
 
 async function written(lines: string[], device = new TestDevice(), path = "/write"): Promise<string[]> {
 	for (const line of lines) await device.send(path, line);
@@ -65,19 +65,6 @@ describe("credentials in line protocol", () => {
 		const lines = [`m,${tag}=north a=1`, `m,${tag}=south a=2`, "m a=3"];
 		expect(await written(lines)).toHaveLength(3);
 		expect(await written(lines, new TestDevice(), "/hub")).toHaveLength(3);
-	});
-
-	it("continues a sensor of an earlier release, and reports what it lacks", async () => {
-		const device = new TestDevice();
-		device.recipes.set("m", OLD);
-		expect(await written(['m,token=abc a=1,pass="b",pass_str="c"'], device)).toEqual([
-			"m a 1",
-			"m pass_str c",
-		]);
-		expect(device.misfits).toEqual([
-			expect.stringContaining('tag "token"'),
-			expect.stringContaining('"pass"'),
-		]);
 	});
 
 	it.each(["m//c?key=hall_CO2_level_sensor", "m//c?key=…-f0df6dd047b78a99"])(

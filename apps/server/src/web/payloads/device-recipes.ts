@@ -3,7 +3,7 @@ import { type DeviceRecipe, recipeSchema } from "@sensocto/protocol/schemas";
 import type { SensorRecord } from "../../domain/sensor-index/sensor-record.ts";
 import { shownUnit, storedUnit } from "../../domain/thresholds/signal-level.ts";
 import { isStorable, unstorableText } from "../../infrastructure/database/storable-json.ts";
-import { newSensor, type SenderRecipesContext } from "./sender-recipes.ts";
+import type { SenderRecipesContext } from "./sender-recipes.ts";
 
 const requestSchema = recipeSchema.pick({ columns: true });
 
@@ -11,7 +11,7 @@ const requestSchema = recipeSchema.pick({ columns: true });
  * Returns the handler of the `recipe` event, which a device sends if it reads a board's lines itself. The device may feed
  * the sensor, so it can add columns, as a message does, but change none. It receives only the columns that it needs.
  */
-export function recipeExchange({ gate, recipes }: Pick<SenderRecipesContext, "gate" | "recipes">) {
+export function recipeExchange({ recipes }: Pick<SenderRecipesContext, "recipes">) {
 	return (record: SensorRecord, payload: unknown): DeviceRecipe | SensoctoError => {
 		const request = requestSchema.safeParse(payload);
 		const added = request.data?.columns ?? {};
@@ -20,9 +20,7 @@ export function recipeExchange({ gate, recipes }: Pick<SenderRecipesContext, "ga
 		if (!isStorable(JSON.stringify(added))) return unstorableText();
 		const before = recipes.get(record.id);
 		const hasNew = Object.keys(added).some((field) => !Object.hasOwn(before?.columns ?? {}, field));
-		// The previous release cannot read a pattern. The device repeats the columns that the reply lacks.
-		if (hasNew && gate.isOpen)
-			recipes.extend(record.id, { ...(before ?? newSensor(gate).recipe), columns: added });
+		if (hasNew) recipes.extend(record.id, { version: 1, ...before, columns: added });
 		const { columns = {}, time } = recipes.get(record.id) ?? {};
 		const own = Object.entries(columns).filter(
 			([field, { pattern }]) => pattern !== undefined || Object.hasOwn(added, field),

@@ -74,22 +74,15 @@ describe("named values", () => {
 			["updates_galley", [6, 6]],
 		]);
 	});
-
-	it("stay in the signal of an earlier release, with a warning", async () => {
-		const device = await deviceAfter([{ hub: named("keel") }, { hub: named("galley") }], { rules: "1.2" });
-		expect(valuesOf(device)).toEqual([["hub_1", [4, 6]]]);
-		expect(device.misfits[0]).toContain('The name in "hub_1_path"');
-	});
 });
 
 it.each([
-	["VO2/kg", null, "kg"],
-	["price/kWh", null, "kWh"],
-	["Weight/kg", "kg", "kg"],
-	["Rain/mm", "mm", "mm"],
-])("gives %s the unit %s, and %s in a sensor of an earlier release", async (name, unit, earlier) => {
+	["VO2/kg", null],
+	["price/kWh", null],
+	["Weight/kg", "kg"],
+	["Rain/mm", "mm"],
+])("gives %s the unit %s", async (name, unit) => {
 	for (const message of [{ [name]: 41 }, { test: { [name]: 41 } }]) {
 		expect((await deviceAfter([message])).signals[0]![3]).toBe(unit);
-		expect((await deviceAfter([message], { rules: "1.2" })).signals[0]![3]).toBe(earlier);
 	}
 });

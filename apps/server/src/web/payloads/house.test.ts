@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { TestDevice } from "./testing/test-device.ts";
 
 const TAGS = "domain=climate,entity_id=x";
-const OLD = { version: 1, rules: "1.4", columns: { temperature: {}, value: {} } } as const;
+const OLD = { version: 1, columns: { temperature: {}, value: {} } } as const;
 
 /** Returns each signal other than a description as `id unit values`. */
 async function written(requests: string[], device = new TestDevice()): Promise<string[]> {

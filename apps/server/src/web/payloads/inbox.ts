@@ -146,7 +146,7 @@ export class Inbox {
 			if (keys.length === 0 && choosesRows(sensor.recipe)) {
 				if (!sensor.isDivided)
 					new JsonReader(message, { sensorId: id }).value(signal.name, structuredClone(value));
-			} else sensor.add(signal, value, timeAround(keys, sensor.rules));
+			} else sensor.add(signal, value, timeAround(keys));
 		}
 		return values.length > 0;
 	}

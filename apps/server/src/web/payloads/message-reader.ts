@@ -140,12 +140,12 @@ function read(
 }
 
 function timeSourceOf(
-	{ hasExactTimes, hasPoints, isRecording, rules }: SensorReadings,
+	{ hasExactTimes, hasPoints, isRecording, recipe }: SensorReadings,
 	checksumOf: () => number,
 ): TimeSource {
 	if (hasExactTimes) return "exact";
 	if (!isRecording) return "stream";
-	return hasPoints ? { checksum: checksumOf(), replacesNewest: rules.newestPoints } : "recording";
+	return hasPoints ? { checksum: checksumOf(), replacesNewest: !recipe.keep_late_lines } : "recording";
 }
 
 /** Only InfluxDB's clients need status 413. Other senders get the error of earlier releases for a message that is too large. */

@@ -1,9 +1,7 @@
 import { type Recipe, splitFields } from "@sensocto/formats";
 import {
-	CURRENT,
 	checkLines,
 	PAYLOAD_LIMITS,
-	RULES,
 	readTable,
 	type Table,
 	tooLarge,
@@ -49,7 +47,7 @@ const LAST_LINES_LENGTH = 4_096;
  *
  * @throws SensoctoError `unreadable_data`, which says what the text looks like
  */
-export function parseText(text: string, { rows = {}, rules = CURRENT }: Partial<Recipe> = {}): Parsed {
+export function parseText(text: string, { rows = {} }: Partial<Recipe> = {}): Parsed {
 	const content = text.trim();
 	if (content === "") throw unreadable("nothing");
 	if (/^[[{]/.test(content)) return { format: "json", value: checkLimits(readJson(content)) };
@@ -59,12 +57,12 @@ export function parseText(text: string, { rows = {}, rules = CURRENT }: Partial<
 	const other = OTHER_FORMATS.find(([pattern]) => pattern.test(start));
 	if (other !== undefined) throw unreadable(other[1]);
 	const startsAsForm = PAIR.test(content.replace(/^[?&]+/, ""));
-	const form = (): Parsed => ({ format: "json", value: readForm(content, RULES[rules]) });
+	const form = (): Parsed => ({ format: "json", value: readForm(content) });
 	const hasHint = /^"?sep=[,;|\t"]+\r?\n/i.test(content);
-	if (startsAsForm && !hasHint && !(RULES[rules].titledTables && mayBeTitledTable(content))) return form();
+	if (startsAsForm && !hasHint && !mayBeTitledTable(content)) return form();
 	checkLines(content);
 	if (isLineProtocol(content)) return { format: "lines" };
-	const table = readTable(content, rows, RULES[rules]);
+	const table = readTable(content, rows);
 	if (table !== undefined) return { format: "table", table };
 	if (startsAsForm && !hasHint) return form();
 	throw unreadable(OTHER_TEXT.find(([pattern]) => pattern.test(start))?.[1] ?? "plain text");
@@ -121,18 +119,14 @@ function readLines(lines: readonly string[]): unknown[] {
 }
 
 /** Parses `temp=23.5&humidity=65`. Firmware sketches also separate the pairs by commas, semicolons or white space. */
-function readForm(content: string, { unquotedKeys } = RULES[CURRENT]): unknown {
+function readForm(content: string): unknown {
 	const pairs = content.includes("&")
 		? content
 		: content.replace(/(?<![\s,;])[\s,;]+(?=[A-Za-z][\w.-]{0,63}=)/g, "&");
 	const fields = [...new URLSearchParams(pairs)];
 	if (fields.length > PAYLOAD_LIMITS.fields)
 		throw tooLarge(`a form with more than ${PAYLOAD_LIMITS.fields} fields`);
-	return checkLimits(
-		Object.fromEntries(
-			fields.map(([name, value]) => [name, parseValue(unquotedKeys ? quoteKeys(value) : value)]),
-		),
-	);
+	return checkLimits(Object.fromEntries(fields.map(([name, value]) => [name, parseValue(quoteKeys(value))])));
 }
 
 /** Turns `{power:100}` into JSON. Sketches omit the quotes, which a URL would have to escape. */

@@ -43,7 +43,7 @@ export function payloadsPart(
 	const unrecognised = new UnrecognisedMessages();
 	const announcements = new Announcements((owner, topic) => unrecognised.remove(owner, topic));
 	const announcementStore = new AnnouncementStore(announcements, database.ref, log);
-	const recipes = new Recipes(database.ref, log, (id) => !ownership.resource(id).isNew);
+	const recipes = new Recipes(database.ref, database.gate, log, (id) => !ownership.resource(id).isNew);
 	const recent = new RecentMessages();
 	const shared = { given, ownership, recent, recipes, registry, idResolver };
 	const reader = new MessageReader({
@@ -51,7 +51,7 @@ export function payloadsPart(
 		clock,
 		mappings,
 		unrecognised,
-		recipesOf: (who) => senderRecipes({ ...shared, gate: database.gate }, who),
+		recipesOf: (who) => senderRecipes(shared, who),
 		attributesOf: (who) => knownAttributes(sensorIndex, who),
 	});
 	const scales = new SignalScales({
@@ -62,7 +62,7 @@ export function payloadsPart(
 		changes: repairs.scaleChanges,
 		identityOf: (id) => accounts.roles.identityOf(id),
 	});
-	const exchangeRecipe = recipeExchange({ gate: database.gate, recipes });
+	const exchangeRecipe = recipeExchange({ recipes });
 	accounts.onGone((personId) => {
 		mappings.release(personId);
 		unrecognised.remove(personId);

@@ -3,7 +3,9 @@ import { RECIPE_LIMITS } from "@sensocto/protocol/schemas";
 import { sql } from "kysely";
 import type { Logger } from "pino";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
+import type { UpgradeGate } from "../../infrastructure/database/upgrade-gate.ts";
 import { PendingWrites, type Unstored } from "../../infrastructure/pending-writes.ts";
+import { fromPreviousRecipe, toPreviousRecipe } from "../../infrastructure/upgrades/previous-recipes.ts";
 
 /** Returns a recipe with the columns of `addition` that it lacks. Only its `assumed_units` can be overwritten. */
 export function extended(recipe: StoredRecipe | undefined, addition: StoredRecipe): StoredRecipe {
@@ -27,11 +29,18 @@ export class Recipes {
 	/** The additions that are not stored yet, by sensor id. */
 	readonly unsaved: PendingWrites<string, StoredRecipe>;
 	readonly #database: DatabaseRef;
+	readonly #gate: Pick<UpgradeGate, "isOpen">;
 	readonly #exists: (sensorId: string) => boolean;
 	readonly #bySensor = new Map<string, StoredRecipe>();
 
-	constructor(database: DatabaseRef, log: Logger, exists: (sensorId: string) => boolean) {
+	constructor(
+		database: DatabaseRef,
+		gate: Pick<UpgradeGate, "isOpen">,
+		log: Logger,
+		exists: (sensorId: string) => boolean,
+	) {
 		this.#database = database;
+		this.#gate = gate;
 		this.#exists = exists;
 		this.unsaved = new PendingWrites({ name: "Sensor recipes", log, write: (batch) => this.#write(batch) });
 	}
@@ -48,10 +57,11 @@ export class Recipes {
 
 	/** Replaces a sensor's recipe. */
 	async replace(sensorId: string, recipe: StoredRecipe): Promise<void> {
-		await sql`insert into sensor_recipes values (${sensorId}, ${JSON.stringify(recipe)})
+		const row = toPreviousRecipe(recipe, this.#gate.isOpen);
+		await sql`insert into sensor_recipes values (${sensorId}, ${JSON.stringify(row)})
 			on conflict (sensor_id) do update set recipe = excluded.recipe`.execute(this.#kysely);
 		this.unsaved.delete(sensorId);
-		this.#bySensor.set(sensorId, recipe);
+		this.#bySensor.set(sensorId, fromPreviousRecipe(row));
 	}
 
 	/** Drops the recipe of a sensor that no longer exists. Erasure deletes its row. */
@@ -68,7 +78,8 @@ export class Recipes {
 			: all.where(sql<boolean>`sensor_id = any(${sensorIds})`)
 		).execute();
 		for (const id of sensorIds ?? []) if (!this.unsaved.has(id)) this.#bySensor.delete(id);
-		for (const { recipe, sensor_id } of rows) {
+		for (const { recipe: row, sensor_id } of rows) {
+			const recipe = fromPreviousRecipe(row);
 			const unsaved = this.unsaved.get(sensor_id);
 			this.#bySensor.set(sensor_id, unsaved === undefined ? recipe : extended(recipe, unsaved));
 		}

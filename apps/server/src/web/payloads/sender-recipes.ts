@@ -1,8 +1,7 @@
 import type { Recipe } from "@sensocto/formats";
 import type { Misfit } from "@sensocto/formats/messages";
-import { NEW_SENSOR, PREVIOUS, type SensorSetup } from "@sensocto/formats/messages";
+import { NEW_SENSOR, type SensorSetup } from "@sensocto/formats/messages";
 import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
-import type { UpgradeGate } from "../../infrastructure/database/upgrade-gate.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
 import type { RawMessage, RecentMessages } from "./recent-messages.ts";
@@ -19,35 +18,26 @@ export interface SenderRecipes {
 
 /** Dependencies of {@link senderRecipes}. */
 export interface SenderRecipesContext extends Pick<SensorIndexPart, "ownership" | "registry" | "idResolver"> {
-	readonly gate: Pick<UpgradeGate, "isOpen">;
 	readonly recent: RecentMessages;
 	readonly recipes: Recipes;
 }
 
-const NEW_SENSOR_BEFORE_GATE: SensorSetup = { ...NEW_SENSOR, recipe: { version: 1, rules: PREVIOUS } };
-
-/** Returns the settings of a new sensor. The previous release cannot read a recipe with later rules. */
-export const newSensor = (gate: SenderRecipesContext["gate"]): SensorSetup =>
-	gate.isOpen ? NEW_SENSOR : NEW_SENSOR_BEFORE_GATE;
-
 /** Returns a sender's access to recipes. */
 export function senderRecipes(
-	{ gate, ownership, recent, recipes, registry, idResolver }: SenderRecipesContext,
+	{ ownership, recent, recipes, registry, idResolver }: SenderRecipesContext,
 	sender: Identity,
 ): SenderRecipes {
 	const resolve = (sensorId: string) => ownership.resource(idResolver.resolveForFeeding(sender, sensorId));
 	return {
 		setup(sensorId) {
 			const sensor = resolve(sensorId);
-			if (sensor.isNew || !may(sender, "feed", sensor)) return newSensor(gate);
+			if (sensor.isNew || !may(sender, "feed", sensor)) return NEW_SENSOR;
 			const recipe = recipes.get(sensor.id);
 			const record = registry.lookup(sensor.id);
 			const given = record?.given?.attributes;
 			const signalCount = record?.store?.size;
 			// A sensor has no recipe yet if a channel or another node has created it.
-			return recipe === undefined
-				? { ...newSensor(gate), given, signalCount }
-				: { recipe, given, signalCount };
+			return recipe === undefined ? { ...NEW_SENSOR, given, signalCount } : { recipe, given, signalCount };
 		},
 		extend: (sensorId, addition) => recipes.extend(resolve(sensorId).id, addition),
 		record(sensorId, message, misfits) {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { TestDevice } from "./testing/test-device.ts";
 
-const OLD = { version: 1, rules: "1.4", columns: {} } as const;
+const OLD = { version: 1, columns: {} } as const;
 
 async function written(bodies: string[], device = new TestDevice()): Promise<string[]> {
 	for (const body of bodies) await device.send("/write", body);

@@ -1,11 +1,9 @@
 import { hash } from "node:crypto";
 import {
-	CURRENT,
 	isSecret,
 	keyedSeriesOf,
 	type Point,
 	type Readings,
-	RULES,
 	releasedSeriesOf,
 	type SensorReadings,
 	type SetupOf,
@@ -27,7 +25,6 @@ export function seriesSensor(point: Point, message: Readings): SensorReadings {
 	const plain = message.sensor(seriesId(point, message.setupOf));
 	const earlier = plain.isNew && plain.isEmpty ? sensorInOtherUnit(point, message) : undefined;
 	if (earlier !== undefined) return message.sensor(earlier);
-	if (!plain.rules.ownSeries) return plain;
 	const series = seriesChecksum(point);
 	const { series: owner } = plain.recipe;
 	if (owner === series || (owner === undefined && !plain.isNew)) return plain;
@@ -51,9 +48,10 @@ function seriesId(point: Point, setupOf: SetupOf): string {
 	const masked = maskedAs16(plain);
 	const released = masked === plain && fits(plain) ? plain : shortened(masked, plain);
 	if (released === id || !setupOf(id).isNew) return id;
-	const hasReleasedRules = (each: string): boolean => !RULES[setupOf(each).recipe.rules ?? CURRENT].allNames;
-	if (fits(plain) && !setupOf(plain).isNew && hasReleasedRules(plain)) return plain;
-	return hasReleasedRules(released) ? released : id;
+	const isEarlier = (each: string): boolean =>
+		!setupOf(each).isNew && setupOf(each).recipe.series === undefined;
+	if (fits(plain) && isEarlier(plain)) return plain;
+	return isEarlier(released) ? released : id;
 }
 
 const fits = (id: string): boolean => Buffer.byteLength(id) <= LIMITS.idBytes;

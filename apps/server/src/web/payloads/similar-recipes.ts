@@ -18,8 +18,8 @@ export function adoptedRecipe(own: TopicRecipe, other: TopicRecipe): Recipe | un
 	const fields = Object.keys(own.recipe.columns ?? {});
 	const shared = fields.filter((field) => Object.hasOwn(other.recipe.columns ?? {}, field));
 	if (shared.length === 0 || 2 * shared.length < fields.length) return undefined;
-	// The release's rules and a fixed sensor belong to one device.
-	const { rules: _rules, sensor, ...reusable } = other.recipe;
+	// A fixed sensor belongs to one device.
+	const { sensor, ...reusable } = other.recipe;
 	const adopted: Recipe = {
 		...own.recipe,
 		...reusable,

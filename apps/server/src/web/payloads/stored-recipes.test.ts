@@ -9,7 +9,7 @@ it("merges additions into a stored recipe, and adds no facts to one without any"
 	const { pool } = database.get();
 	await pool.query(`insert into sensors (id, external_id, name, sensor_type, provenance)
 		select gen_random_uuid(), id, id, 'probe', 'real' from unnest(array['new', 'old']) id`);
-	const recipes = new Recipes(database, pino({ enabled: false }), () => true);
+	const recipes = new Recipes(database, { isOpen: true }, pino({ enabled: false }), () => true);
 	for (const assumed_units of [{ a: true, b: true }, { a: false }]) {
 		recipes.extend("new", { version: 1, columns: {}, assumed_units });
 		recipes.extend("old", { version: 1, columns: {} });

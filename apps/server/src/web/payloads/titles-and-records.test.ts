@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { TestDevice } from "./testing/test-device.ts";
 
-const OLD = { recipe: { version: 1, rules: "1.4" } } as const;
+const OLD = { recipe: { version: 1 } } as const;
 
 async function posted(bodies: (string | object)[], device = new TestDevice()): Promise<string[]> {
 	for (const body of bodies) await device.send("/a", body);
@@ -136,11 +136,5 @@ describe("records that name their quantity", () => {
 			value: at,
 		}));
 		expect(await posted([{ m }])).toEqual(["m 0,1"]);
-	});
-
-	it("keep their positions in a sensor of an earlier release", async () => {
-		expect(await posted([{ m: [reading("wind", 1)] }], new TestDevice(OLD))).toEqual([
-			"m_1_measurementValue 1",
-		]);
 	});
 });

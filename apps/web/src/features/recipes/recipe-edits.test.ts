@@ -11,7 +11,7 @@ import {
 } from "./recipe-edits.ts";
 
 it("restores a recipe when its edits are undone", () => {
-	const recipe: Recipe = { version: 1, time: { zone: "UTC" }, rules: "1.0" };
+	const recipe: Recipe = { version: 1, time: { zone: "UTC" }, keep_late_lines: true };
 	const edited = withColumn(withPart(recipe, "time", { zone: undefined }), "constructor", { factor: 2 });
 	const undone = withColumn(withPart(edited, "time", { zone: "UTC" }), "constructor", { factor: undefined });
 	expect([edited, undone].map((each) => isSameRecipe(each, recipe))).toEqual([false, true]);

@@ -1,13 +1,11 @@
 import type { Readings } from "@sensocto/formats/messages";
 import {
-	CURRENT,
 	findTime,
 	hasField,
 	isQuantity,
 	JsonReader,
 	numberIn,
 	PAYLOAD_LIMITS,
-	RULES,
 	roleOf,
 	senderKeys,
 	timesIn,
@@ -87,7 +85,7 @@ export function readPublication(
 	}
 	const entities = announced.on(topic);
 	const states = entities.filter(({ stateTopic }) => stateTopic === topic);
-	const plain = withPlainStates(value, normalised(states, message));
+	const plain = withPlainStates(value, states);
 	const entity = isRecord(value) || Array.isArray(value) ? undefined : entityOf(topic, message, announced);
 	if (entity?.isEsphome) {
 		const destination = destinationOf(entity, plain, message, announced);
@@ -107,12 +105,6 @@ export function readPublication(
 	throw new SensoctoError("unread_topic", { topic });
 }
 
-/** Returns the binary sensors whose payloads are replaced by plain states. */
-const normalised = (states: readonly Entity[], message: Readings): Entity[] =>
-	states.filter(
-		({ binary, feeds, sensorId }) => binary && message.sensor(feeds ?? sensorId).rules.plainStates,
-	);
-
 function readOwn(sensorId: string, name: string | undefined, text: string, message: Readings): Publication {
 	if (name === OWN_TOPICS.join) {
 		const params = parseValue(text);
@@ -121,8 +113,7 @@ function readOwn(sensorId: string, name: string | undefined, text: string, messa
 		return { introduction: { sensorId, params: isRecord(params) ? params : {} } };
 	}
 	const isStatus = /^(?:status|online|availability|lwt)$/i.test(name ?? "") && /o(?:n|ff)line/i.test(text);
-	const isOnline =
-		isStatus && message.sensor(sensorId).rules.statusTopics ? readStatus(parseValue(text)) : undefined;
+	const isOnline = isStatus ? readStatus(parseValue(text)) : undefined;
 	if (isOnline !== undefined) return { status: { isOnline, sensorIds: [sensorId] } };
 	if (name === undefined) readPayload(text, message, { sensorId });
 	else new JsonReader(message, { sensorId }).value(name, parseValue(text));
@@ -134,8 +125,7 @@ function announce(topic: string, config: JsonRecord, message: Readings, announce
 	const isNew = announced.set(topic, entities);
 	for (const [stateTopic, states] of Map.groupBy(entities, (each) => each.stateTopic)) {
 		const text = isNew ? announced.held(stateTopic) : undefined;
-		if (text !== undefined)
-			readAnnounced(states, withPlainStates(parseValue(text), normalised(states, message)), message);
+		if (text !== undefined) readAnnounced(states, withPlainStates(parseValue(text), states), message);
 		const { sensor, signal: name } = ESPHOME_STATE.exec(stateTopic)?.groups ?? {};
 		if (name === undefined) continue;
 		const entity = entityOf(stateTopic, message, announced);
@@ -277,7 +267,7 @@ function readAnnounced(
 		sensor.name ??= sensorName;
 		if (typeof value === "object" && value !== null)
 			new JsonReader(message, { sensorId }).value(signal.name, value);
-		else sensor.add(signal, value, timeAround(keys!, sensor.rules));
+		else sensor.add(signal, value, timeAround(keys!));
 	}
 	if (message.sensors.length === 0) return undefined;
 	const selected = states.flatMap(({ keys }) => (keys === undefined ? [] : [keys]));
@@ -328,14 +318,14 @@ function readSelfDescribing(
 ): Publication | undefined {
 	const first: unknown = Array.isArray(value) ? value[0] : value;
 	const record = isRecord(first) ? first : {};
-	if (vendorOf(record, RULES[CURRENT])?.sensor?.fields !== undefined) {
+	if (vendorOf(record)?.sensor?.fields !== undefined) {
 		new JsonReader(message, { sensorId: "" }).document(value);
 		return message.sensors.some(({ id }) => id === "") ? undefined : {};
 	}
 	if (Buffer.byteLength(topic) > LIMITS.idBytes / 2) return undefined;
 	const levels = topic.split("/");
 	const isLevel = (key: string): boolean => OWN_NAME.test(key) && levels.includes(record[key] as string);
-	const isNamed = senderKeys(record, RULES[CURRENT]).length > 0 || Object.keys(record).some(isLevel);
+	const isNamed = senderKeys(record).length > 0 || Object.keys(record).some(isLevel);
 	if (!isNamed && !isRetained && readOneValue(levels, text, value, message)) return {};
 	const isReport = isNamed || (!isRetained && levels.some(isQuantity));
 	const isReading = (key: string, member: unknown): boolean =>

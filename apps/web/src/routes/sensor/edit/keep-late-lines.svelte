@@ -5,23 +5,23 @@ import { Attempt } from "../../../api/attempt.svelte.ts";
 import { recipeApi } from "../../../api/recipe-api.ts";
 import Problem from "../../../ui/problem.svelte";
 
-/** Switches a sensor between the rules of 1.3, which keep late lines with one timestamp, and later ones. */
+/** Chooses whether late lines with one timestamp are kept, or replace each other. */
 const { id }: { id: string } = $props();
 
 const attempt = new Attempt();
 let recipe = $state.raw<Recipe | null>(null);
 
-const keepsLines = $derived(recipe?.rules === "1.3");
-const hasChoice = $derived((recipe?.rules ?? "") >= "1.3" && !recipe?.time?.exact);
+const keepsLines = $derived(recipe?.keep_late_lines === true);
+const hasChoice = $derived(recipe !== null && !recipe.time?.exact);
 
 async function load(): Promise<void> {
 	({ recipe } = await recipeApi.show(id));
 }
 
-async function choose(rules: Recipe["rules"]): Promise<void> {
+async function choose(keep_late_lines: boolean): Promise<void> {
 	// Messages may have added columns in the meantime.
 	await load();
-	({ recipe } = await recipeApi.save(id, { version: 1, ...recipe, rules }));
+	({ recipe } = await recipeApi.save(id, { version: 1, ...recipe, keep_late_lines }));
 }
 
 onMount(() => void attempt.run(load));
@@ -39,7 +39,7 @@ onMount(() => void attempt.run(load));
 	<button
 		type="button"
 		class="btn btn-sm justify-self-start"
-		onclick={() => attempt.run(() => choose(keepsLines ? "1.4" : "1.3"))}
+		onclick={() => attempt.run(() => choose(!keepsLines))}
 	>
 		{#if keepsLines}
 			Replace them from now on
