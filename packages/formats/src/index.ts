@@ -1,7 +1,6 @@
 export { assumedUnits, noteAssumedUnit } from "./columns/assumed-units.ts";
 export { fieldIndex, storedForm } from "./columns/stored-form.ts";
 export { type HoldsUntil, inSteps, isState, type Steps } from "./export/in-steps.ts";
-export { leadingTimes } from "./export/leading-times.ts";
 export {
 	EXPORT_FORMATS,
 	type ExportFormat,
@@ -50,3 +49,4 @@ export type {
 	ExportedSignal,
 	SamplePage,
 } from "./writing/exported-signals.ts";
+export { leadingTimes } from "./writing/leading-times.ts";

@@ -1,12 +1,11 @@
 import { phrase } from "@sensocto/protocol";
-import { numberOf } from "../gpx/read-gpx.ts";
 import { annotationValue } from "../recording/annotations.ts";
 import { BlockBuilder, lastBlocks } from "../recording/block-builder.ts";
 import type { FileSource, Reading, SampleBlock, Signal } from "../recording/recording.ts";
 import { textOf } from "../recording/text-stream.ts";
 import { unreadable } from "../recording/unreadable.ts";
 import { readTime } from "../xml/read-time.ts";
-import { attributeOf, XmlScanner } from "../xml/xml-scanner.ts";
+import { attributeOf, numberOf, XmlScanner } from "../xml/xml-scanner.ts";
 
 /** Sensocto attribute types by Apple Health type name. */
 const TYPES: Readonly<Record<string, string>> = {

@@ -1,7 +1,7 @@
 import type { JsonValue } from "@sensocto/protocol";
-import { LIKE_JSON } from "../csv/write-table.ts";
 import { cellOf } from "../table/cells.ts";
 import type { ExportedSignal } from "../writing/exported-signals.ts";
+import { LIKE_JSON } from "../writing/json-values.ts";
 import { type Cursor, mergeRows } from "../writing/merged-rows.ts";
 import { type Sampling, slotsOf } from "../writing/sample-grid.ts";
 import { Snippet, TextBytes } from "../writing/text-bytes.ts";

@@ -2,7 +2,7 @@ import type { JsonValue } from "@sensocto/protocol";
 import { cellOf, commentOf, jsonCommentOf } from "../table/cells.ts";
 import type { ColumnOrigin } from "../table/table-layout.ts";
 import { type Exported, type ExportedSignal, originOf } from "../writing/exported-signals.ts";
-import { valueWriter } from "../writing/json-values.ts";
+import { LIKE_JSON, valueWriter } from "../writing/json-values.ts";
 import { type Cursor, mergeRows } from "../writing/merged-rows.ts";
 import { utcText } from "../writing/number-text.ts";
 import { Snippet, type TextBytes } from "../writing/text-bytes.ts";
@@ -88,9 +88,6 @@ function writeCells(out: TextBytes, { index, page, signal }: Cursor): void {
 		if (!Number.isNaN(values[at]) || (isEmpty && at === from)) out.number(values[at]!, precision);
 	}
 }
-
-/** Text that would be parsed as another value, or that contains a line break. */
-export const LIKE_JSON = /^(?:[[{"]|-?\d|(?:true|false|null|NaN)$|$)|[\r\n]/;
 
 /** Encodes a value as a cell. Strings are written as plain text if they round-trip, and as JSON otherwise. */
 function cellOfValue(value: JsonValue): string {

@@ -1,5 +1,4 @@
 import { phrase } from "@sensocto/protocol";
-import { MAX_SIGNALS } from "../json/read-ndjson.ts";
 import { annotationValue } from "../recording/annotations.ts";
 import { BlockBuilder, lastBlocks } from "../recording/block-builder.ts";
 import type { FileSource, Reading, SampleBlock, Signal } from "../recording/recording.ts";
@@ -7,6 +6,7 @@ import { SkippedValues } from "../recording/skipped-values.ts";
 import { linesOf, textOf } from "../recording/text-stream.ts";
 import { unreadable } from "../recording/unreadable.ts";
 import { cellsOf, endsInQuotes, textOfCell } from "../table/cells.ts";
+import { MAX_SIGNALS } from "../table/signal-limit.ts";
 import { NOTE_SOURCE } from "../writing/events.ts";
 
 /** Maximum length of a row whose text has line breaks, in characters. */

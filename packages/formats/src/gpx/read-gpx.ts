@@ -4,7 +4,7 @@ import { textOf } from "../recording/text-stream.ts";
 import { unreadable } from "../recording/unreadable.ts";
 import { emptyPoint, type TrackPoint, type TrackSignal, TrackSignals } from "../track/track-points.ts";
 import { readTime } from "../xml/read-time.ts";
-import { attributeOf, XmlScanner } from "../xml/xml-scanner.ts";
+import { attributeOf, numberOf, XmlScanner } from "../xml/xml-scanner.ts";
 
 /** Signals by the lower-case name of a point's child element, from GPX itself and from sports watch extensions. */
 const VALUES: Readonly<Record<string, TrackSignal>> = {
@@ -92,10 +92,4 @@ async function* readPoints(
 	yield* signals.end();
 	if (count > 0) reading.noteSkipped(file.name, skipped);
 	return count;
-}
-
-/** Parses an element's text as a number. Returns NaN if it is empty. */
-export function numberOf(text: string): number {
-	const trimmed = text.trim();
-	return trimmed === "" ? Number.NaN : Number(trimmed);
 }

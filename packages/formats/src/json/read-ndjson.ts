@@ -14,6 +14,7 @@ import type { FileSource, Reading, SampleBlock, Signal } from "../recording/reco
 import { SkippedValues } from "../recording/skipped-values.ts";
 import { linesOf, textOf } from "../recording/text-stream.ts";
 import { unreadable } from "../recording/unreadable.ts";
+import { MAX_SIGNALS } from "../table/signal-limit.ts";
 import type { ColumnOrigin } from "../table/table-layout.ts";
 import { isOrigin } from "../table/table-preamble.ts";
 import { originalSignal } from "../table/table-signals.ts";
@@ -26,9 +27,6 @@ const LOCAL_TIME = /^\d{4}-\d\d-\d\d[T ][\d:.,]+$/;
 
 /** The fields of a measurement that are read besides its time. */
 const MEASUREMENT: ReadonlySet<string> = new Set(["sensor_id", "attribute_id", "payload"]);
-
-/** Maximum number of signals of a file whose records name them. */
-export const MAX_SIGNALS = 4_096;
 
 /** Returns whether the first line is the header of an export, or a record with an absolute time. */
 export function isNdjson(lines: readonly string[]): boolean {

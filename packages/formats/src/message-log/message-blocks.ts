@@ -10,7 +10,6 @@ import {
 	toMicroseconds,
 	unitByValue,
 } from "@sensocto/protocol";
-import { MAX_SIGNALS } from "../json/read-ndjson.ts";
 import { numberIn } from "../message/field-values.ts";
 import { Flattener } from "../message/flatten.ts";
 import { addPoint, isPointLine, type Point, parseLine } from "../message/line-protocol.ts";
@@ -23,6 +22,7 @@ import type { FileSource, Reading, SampleBlock } from "../recording/recording.ts
 import { SkippedValues } from "../recording/skipped-values.ts";
 import { linesOf, textOf } from "../recording/text-stream.ts";
 import { unreadable } from "../recording/unreadable.ts";
+import { MAX_SIGNALS } from "../table/signal-limit.ts";
 import { UNIT_NS } from "../time/read-stamps.ts";
 import { unixMs } from "../time/read-time.ts";
 

@@ -10,6 +10,7 @@ import { SkippedValues } from "../recording/skipped-values.ts";
 import { unreadable } from "../recording/unreadable.ts";
 import { LocalClock } from "../time/local-clock.ts";
 import { steadyPace } from "../time/steady-pace.ts";
+import type { ReadNumber, RowClock } from "../time/timing.ts";
 import { INTERVAL_LIST } from "./beat-rows.ts";
 import {
 	cellsOf,
@@ -23,12 +24,12 @@ import {
 } from "./cells.ts";
 import { splitTitle } from "./column-titles.ts";
 import { CrowdedTimes } from "./crowded-times.ts";
-import { numberReader, type ReadNumber } from "./number-cells.ts";
+import { numberReader } from "./number-cells.ts";
 import { hasOtherTitles, repeatedBy, trimmed } from "./repeated-header.ts";
 import { clockFactory, withRestarts } from "./row-clock.ts";
 import { tagChecker } from "./series-tags.ts";
 import { withSplitCells } from "./split-columns.ts";
-import type { Line, RowClock, TableLayout, ValueColumn } from "./table-layout.ts";
+import type { Line, TableLayout, ValueColumn } from "./table-layout.ts";
 import { numberOrText, originalSignal, type RowConsumer, signalsOf, valueOfCell } from "./table-signals.ts";
 
 /** Maximum number of lines in one quoted cell. */

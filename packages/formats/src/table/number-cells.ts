@@ -3,10 +3,8 @@ import { isMoreContinuous } from "../recipe/continuity.ts";
 import { readNumberCell } from "../recipe/name-units.ts";
 import type { Reading, ReadOptions } from "../recording/recording.ts";
 import { needsOption } from "../recording/unreadable.ts";
+import type { ReadNumber } from "../time/timing.ts";
 import { filterIfMajority } from "./cells.ts";
-
-/** Parses a cell. Returns NaN for a missing value, and undefined if the cell is not a number. */
-export type ReadNumber = (cell: string) => number | undefined;
 
 type Decimal = NonNullable<ReadOptions["decimal"]>;
 

@@ -5,8 +5,8 @@ import { unitInCell } from "../recipe/name-units.ts";
 import { POSITION_COLUMNS } from "../recipe/names.ts";
 import { contradictsDefault, inUnit } from "../recipe/other-units.ts";
 import type { Reading } from "../recording/recording.ts";
+import type { ReadNumber } from "../time/timing.ts";
 import { filterIfMajority } from "./cells.ts";
-import type { ReadNumber } from "./number-cells.ts";
 import type { ValueColumn } from "./table-layout.ts";
 
 /** A column that is a field of a position. */

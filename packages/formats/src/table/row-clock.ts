@@ -1,9 +1,7 @@
 import { phrase } from "@sensocto/protocol";
 import type { Reading } from "../recording/recording.ts";
 import { stampReader } from "../time/read-stamps.ts";
-import type { Grid, Timing } from "../time/timing.ts";
-import type { ReadNumber } from "./number-cells.ts";
-import type { RowClock } from "./table-layout.ts";
+import type { Grid, ReadNumber, RowClock, Timing } from "../time/timing.ts";
 
 /** A timestamp within this many ms of its evenly spaced position counts as jitter. A longer delay is a gap. */
 export const JITTER_MS = 500;

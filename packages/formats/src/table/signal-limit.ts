@@ -49,3 +49,6 @@ export function checkSignalColumns({
 			phrase`Split it into several files.`,
 		);
 }
+
+/** Maximum number of signals of a file whose records name them. */
+export const MAX_SIGNALS = 4_096;

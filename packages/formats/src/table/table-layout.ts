@@ -1,7 +1,6 @@
 import type { FieldRole } from "../recipe/row-fields.ts";
 import type { Device, Reading, ReadOptions } from "../recording/recording.ts";
-import type { TimeNotation, Timing } from "../time/timing.ts";
-import type { ReadNumber } from "./number-cells.ts";
+import type { ReadNumber, TimeNotation, Timing } from "../time/timing.ts";
 import type { TitleRow } from "./repeated-header.ts";
 
 /** A table column that contains values. */
@@ -89,9 +88,6 @@ export interface KnownLayout extends Partial<TablePreamble> {
 
 /** A line of a table: its text, or its cells. */
 export type Line = string | string[];
-
-/** Returns the time of a row in ms, or NaN if it has none. Must be called in row order. */
-export type RowClock = (cells: readonly string[]) => number;
 
 /** Indices of the columns that the user's recipe names. Null means none, and undefined leaves the choice open. */
 export interface ChosenColumns extends Readonly<Partial<Record<FieldRole, number | null | undefined>>> {

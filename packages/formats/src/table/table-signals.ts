@@ -5,8 +5,8 @@ import { areIncompatible, inUnit, isDefiniteUnit } from "../recipe/other-units.t
 import { intervalWriter, RR } from "../recording/beat-signals.ts";
 import { BlockBuilder } from "../recording/block-builder.ts";
 import type { Device, Reading, Signal } from "../recording/recording.ts";
+import type { ReadNumber } from "../time/timing.ts";
 import { textOfCell } from "./cells.ts";
-import type { ReadNumber } from "./number-cells.ts";
 import { positionColumns } from "./position-columns.ts";
 import type { ColumnOrigin, TableLayout, ValueColumn } from "./table-layout.ts";
 

@@ -1,11 +1,10 @@
 import { phrase } from "@sensocto/protocol";
-import { numberOf } from "../gpx/read-gpx.ts";
 import type { FileSource, Reading, SampleBlock } from "../recording/recording.ts";
 import { textOf } from "../recording/text-stream.ts";
 import { unreadable } from "../recording/unreadable.ts";
 import { emptyPoint, type TrackPoint, type TrackSignal, TrackSignals } from "../track/track-points.ts";
 import { readTime } from "../xml/read-time.ts";
-import { XmlScanner } from "../xml/xml-scanner.ts";
+import { numberOf, XmlScanner } from "../xml/xml-scanner.ts";
 
 const VALUES: Readonly<Record<string, TrackSignal>> = {
 	Cadence: "cadence",

@@ -1,13 +1,19 @@
 import { DAY_MS, HOUR_MS } from "@sensocto/protocol";
 import type { TimeUnit } from "../recording/recording.ts";
-import type { ReadNumber } from "../table/number-cells.ts";
-import type { RowClock } from "../table/table-layout.ts";
 import { clockReader, type ReadTime, yearFirstReader, yearLastReader } from "./date-cells.ts";
 import { dateOfDigits, fullYear, standardTime, unixDigits } from "./date-spellings.ts";
 import { DAY_ZERO_MS, isZone, LocalClock } from "./local-clock.ts";
 import { unixMs } from "./read-time.ts";
 import { statedZone } from "./stated-zone.ts";
-import type { OpenNotation, Stamps, TimeField, TimeNotation, TimePart } from "./timing.ts";
+import type {
+	OpenNotation,
+	ReadNumber,
+	RowClock,
+	Stamps,
+	TimeField,
+	TimeNotation,
+	TimePart,
+} from "./timing.ts";
 
 /** Length of each time unit in ns. */
 export const UNIT_NS: Readonly<Record<TimeUnit, number>> = {

@@ -64,3 +64,9 @@ export type Timing = { readonly startMs: number; readonly rateHz: number | null 
 	/** Each row is at the end of its beat interval. */
 	| { readonly kind: "intervals"; readonly column: number; readonly unitMs: number }
 );
+
+/** Parses a cell. Returns NaN for a missing value, and undefined if the cell is not a number. */
+export type ReadNumber = (cell: string) => number | undefined;
+
+/** Returns the time of a row in ms, or NaN if it has none. Must be called in row order. */
+export type RowClock = (cells: readonly string[]) => number;

@@ -58,3 +58,6 @@ export function valueWriter(signal: ExportedSignal, encode: (value: JsonValue) =
 export function typeOf({ attributeId, attributeType }: Omit<ExportedSignal, "read">): AttributeType {
 	return typeOfAttribute({ attribute_id: attributeId, attribute_type: attributeType });
 }
+
+/** Text that would be parsed as another value, or that contains a line break. */
+export const LIKE_JSON = /^(?:[[{"]|-?\d|(?:true|false|null|NaN)$|$)|[\r\n]/;

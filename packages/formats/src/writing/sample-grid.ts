@@ -1,7 +1,7 @@
-import { leadingTimes } from "../export/leading-times.ts";
 import { measuredRateHz } from "../time/measured-rate.ts";
 import { packetPaceOf } from "../time/packet-pace.ts";
 import type { ExportedSignal } from "./exported-signals.ts";
+import { leadingTimes } from "./leading-times.ts";
 
 /** The timing of an evenly sampled signal. Times are in ms. */
 export interface Sampling {

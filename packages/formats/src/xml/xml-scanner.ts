@@ -148,3 +148,9 @@ function unescaped(text: string): string {
 		},
 	);
 }
+
+/** Parses an element's text as a number. Returns NaN if it is empty. */
+export function numberOf(text: string): number {
+	const trimmed = text.trim();
+	return trimmed === "" ? Number.NaN : Number(trimmed);
+}

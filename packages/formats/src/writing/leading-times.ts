@@ -1,5 +1,5 @@
 import { isDense, PACE_SAMPLES } from "../time/packet-pace.ts";
-import type { ExportedSignal } from "../writing/exported-signals.ts";
+import type { ExportedSignal } from "./exported-signals.ts";
 
 /** Returns a signal's first `count` times, or more if these are so dense that they may be only a few packets. */
 export async function leadingTimes(signal: ExportedSignal, count: number): Promise<Float64Array> {
