@@ -137,6 +137,13 @@ function mainTrendOf([{ measures, to }]: Answer["body"]) {
 	]);
 }
 
+/** Rounds all numbers of a response to a number of decimals. */
+function rounded(response: object, decimals: number): object {
+	const round = (_: string, value: unknown) =>
+		typeof value === "number" ? Number(value.toFixed(decimals)) : value;
+	return JSON.parse(JSON.stringify(response, round));
+}
+
 // A release without some kind of data has no test of it, which is not the same as a skipped test.
 const itIf = (applies: boolean) => (applies ? it : () => {});
 const describeIf = (applies: boolean) => (applies ? describe : () => {});
@@ -179,6 +186,8 @@ const WITH_ACCOUNTS = [
 	{ release: "9ada8f91", source: "an encrypted backup", launch: launchOnEncryptedBackup },
 	{ release: "f60cb778", source: "a data directory", launch: launchOnArchive },
 	{ release: "f60cb778", source: "an encrypted backup", launch: launchOnEncryptedBackup },
+	{ release: "043d9ec7", source: "a data directory", launch: launchOnArchive },
+	{ release: "043d9ec7", source: "an encrypted backup", launch: launchOnEncryptedBackup },
 ].filter(({ launch, release }) => launch !== launchOnArchive || archiveOf(release) !== undefined);
 
 /** Tables that record when the server ran, which it did between a release's two backups. */
@@ -220,6 +229,7 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 		...keys.course_tokens,
 		...keys.circle_tokens,
 		...keys.house_tokens,
+		...keys.team_tokens,
 	};
 	let server: TestServer;
 	let mqttPort: number;
@@ -327,9 +337,16 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 		}
 	});
 
-	async function expectRecipe(owner: Caller, sensor: string): Promise<void> {
+	async function expectRecipe(owner: Caller, sensor: string, key = sensor): Promise<void> {
 		const { recipe } = await owner.ok("GET", `/api/sensors/${sensor}/recipe`);
-		expect(recipe, sensor).toMatchObject(answers.recipes[sensor]);
+		expect(recipe, sensor).toMatchObject(answers.recipes[key]);
+	}
+
+	async function expectNamesAndUnits(owner: Caller, id: string, key = id): Promise<void> {
+		const { sensor } = await owner.ok("GET", `/api/sensors/${id}`);
+		const attributes: Record<string, object> = {};
+		for (const attribute of sensor.attributes) attributes[attribute.attribute_id] = attribute;
+		expect({ ...sensor, attributes }, id).toMatchObject(answers["names and units"][key]);
 	}
 
 	describeIf("workshop" in keys)("the workshop", () => {
@@ -559,13 +576,9 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 		});
 
 		it("computes the same statistics", async () => {
-			const round = (_: string, value: unknown) =>
-				typeof value === "number" ? Number(value.toFixed(6)) : value;
 			for (const [query, expected] of Object.entries<object>(answers.statistics)) {
 				const route = `/api/sensors/mains/attributes/${query}&from=2026-10-24&to=2026-10-26&zone=Europe/Berlin`;
-				expect(JSON.parse(JSON.stringify(await as("tinker").ok("GET", route), round)), query).toMatchObject(
-					expected,
-				);
+				expect(rounded(await as("tinker").ok("GET", route), 6), query).toMatchObject(expected);
 			}
 		});
 
@@ -613,10 +626,7 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 		it("returns the stored recipes, names and units", async () => {
 			for (const id of sensors) {
 				await expectRecipe(as("resident"), id);
-				const { sensor } = await as("resident").ok("GET", `/api/sensors/${id}`);
-				const attributes: Record<string, object> = {};
-				for (const attribute of sensor.attributes) attributes[attribute.attribute_id] = attribute;
-				expect({ ...sensor, attributes }, id).toMatchObject(answers["names and units"][id]);
+				await expectNamesAndUnits(as("resident"), id);
 			}
 		});
 
@@ -639,21 +649,24 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 			expect(times).toEqual(answers["shifted notes"]);
 		});
 
-		it("continues a signal in °F, one under an ID with a hash, and a text beside a number", async () => {
-			const from = keys.house_to + 1_000;
-			const lines = [
-				'°F,domain=sensor,entity_id=patio_temperature friendly_name_str="Patio temperature",value=80.5',
-				"probe,url=http://example.org/status?token\\=0123abcd ms=30",
-				"pump,site=well pressure=2.6",
-				'pump,site=well pressure="dry"',
-			].map((line, index) => `${line} ${from + 1_000 * index}`);
-			await as("resident").ok("POST", "/write?precision=ms", lines.join("\n"));
-			const added = () =>
-				Promise.all(sensors.slice(0, 3).map((id) => exported("resident", `${id}&from=${from}`)));
-			await expect.poll(added, WITHIN).toEqual(answers["new lines"]);
-		});
+		itIf("new lines" in answers)(
+			"continues a signal in °F, one under an ID with a hash, and a text beside a number",
+			async () => {
+				const from = keys.house_to + 1_000;
+				const lines = [
+					'°F,domain=sensor,entity_id=patio_temperature friendly_name_str="Patio temperature",value=80.5',
+					"probe,url=http://example.org/status?token\\=0123abcd ms=30",
+					"pump,site=well pressure=2.6",
+					'pump,site=well pressure="dry"',
+				].map((line, index) => `${line} ${from + 1_000 * index}`);
+				await as("resident").ok("POST", "/write?precision=ms", lines.join("\n"));
+				const added = () =>
+					Promise.all(sensors.slice(0, 3).map((id) => exported("resident", `${id}&from=${from}`)));
+				await expect.poll(added, WITHIN).toEqual(answers["new lines"]);
+			},
+		);
 
-		it("keeps a signal for the topic of its first entity", async () => {
+		itIf("a reserved signal" in answers)("keeps a signal for the topic of its first entity", async () => {
 			const credentials = { username: "board", password: personalTokens.resident!, reconnectPeriod: 0 };
 			const board = await mqtt.connectAsync(`mqtt://127.0.0.1:${mqttPort}`, credentials);
 			onTestFinished(() => board.endAsync());
@@ -697,6 +710,53 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 			const fromMs = Date.now() - 3_000;
 			const readers = await readersOfUpload(uuidV7(fromMs), new Date(fromMs).toISOString());
 			expect(readers).toEqual(answers["an upload during an open stop"]);
+		});
+	});
+
+	// The colleague has paused one input of the analyst's formulas, and withdrawn another. A third has changed its unit.
+	describeIf("formulas" in keys)("the team", () => {
+		/** Returns a signal's samples in the range of a formula, rounded as they were recorded. */
+		async function samplesOf(name: string, signal: string, { from, to }: Answer["body"], query = "") {
+			const route = `/api/sensors/${signal}/history?from=${from}&to=${to}&max_points=5000${query}`;
+			return rounded(await recordedResponse(server, route, headersOf(name)), 4);
+		}
+		const resultOf = ({ sensor_id }: Answer["body"]) => `${encodeURIComponent(sensor_id)}/attributes/value`;
+
+		it("returns the stored formulas and their results, only to their owner", async () => {
+			for (const [name, stored] of Object.entries<Answer["body"]>(keys.formulas)) {
+				const { formula } = await as("analyst").ok("GET", `/api/formulas/${stored.id}`);
+				expect(formula, name).toMatchObject(answers.formulas[name]);
+				expect(await samplesOf("analyst", resultOf(stored), stored), name).toMatchObject(
+					answers["results of formulas"][name],
+				);
+				expect(await samplesOf("colleague", resultOf(stored), stored), name).toEqual(
+					answers["another person's formula"],
+				);
+			}
+		});
+
+		it("returns the alarm on a formula, and a filtered signal", async () => {
+			const { thresholds } = await as("analyst").ok("GET", "/api/me/thresholds");
+			expect(thresholds).toMatchObject(answers["an alarm on a formula"]);
+			const filter = "&filter=bandpass(x,8,13)";
+			expect(
+				await samplesOf("analyst", "headband/attributes/eeg", keys.formulas.waveform, filter),
+			).toMatchObject(answers["a lane's filter"]);
+		});
+
+		it("returns the stored recipes, names and units", async () => {
+			const withRecipes = ["planter", "tractor", "press/a", "press/b"];
+			for (const id of withRecipes) await expectRecipe(as("analyst"), encodeURIComponent(id), id);
+			for (const id of [...withRecipes, "headband", "parlour", "hygrometer", "gutter", keys.ecg_import])
+				await expectNamesAndUnits(as("analyst"), encodeURIComponent(id), id);
+		});
+
+		it("returns the saved views", async () => {
+			for (const [name, views] of Object.entries<string[]>(answers["saved views"])) {
+				const { ui_state } = await as(name).ok("GET", "/api/me/preferences");
+				const stored = Object.keys(ui_state).filter((key) => key.startsWith("view:"));
+				expect(stored.sort(), name).toEqual(views.map((view) => `view:${view}`));
+			}
 		});
 	});
 });
