@@ -128,10 +128,8 @@ it.skipIf(findProgram("mosquitto") === undefined)(
 	240_000,
 );
 
-it.skipIf(findProgram("mosquitto") === undefined).each([
-	["sensocto-live/+/+", /^sensocto-live\/tank\/level$/],
-	["homeassistant/sensocto/#", /\/tank\/level\/json$/],
-])("gives Home Assistant its states with an account that may write only %s", async (filter, stateTopic) => {
+/** Sends a value to a server whose account at the broker may write only its announcements and one topic filter. */
+async function publishWithAccount(filter: string): Promise<{ reader: MqttSubscriber; server: TestServer }> {
 	const folder = mkdtempSync(`${tmpdir()}/acl-`);
 	onTestFinished(() => rmSync(folder, { recursive: true }));
 	// Mosquitto reads the file after it has dropped its privileges.
@@ -144,12 +142,34 @@ it.skipIf(findProgram("mosquitto") === undefined).each([
 	const server = await TestServer.launch({ MQTT_BROKER_URL: url, MQTT_BROKER_PUBLISH: "tank" });
 	onTestFinished(async () => void (await Promise.all([reader.close(), server.stop(), broker.stop()])));
 	await server.request("/api/sensors/tank/data", { method: "POST", body: "level=7" });
-	const config = () => reader.messages.find(({ topic }) => topic.endsWith("/config"));
-	await expect.poll(config, WITHIN).toBeDefined();
-	const { state_topic } = JSON.parse(config()!.text);
-	expect(state_topic).toMatch(stateTopic);
-	await expect.poll(() => reader.values(state_topic), WITHIN).toContain(7);
+	return { reader, server };
+}
+
+describe.skipIf(findProgram("mosquitto") === undefined)("a restricted account", () => {
+	it("gives Home Assistant its states if it may write them", async () => {
+		const { reader } = await publishWithAccount("homeassistant/sensocto/#");
+		const config = () => reader.messages.find(({ topic }) => topic.endsWith("/config"));
+		await expect.poll(config, WITHIN).toBeDefined();
+		await expect.poll(() => reader.values(JSON.parse(config()!.text).state_topic), WITHIN).toContain(7);
+	});
+
+	it("announces nothing if it may not write the states, and logs their topics", async () => {
+		const { reader, server } = await publishWithAccount("sensocto-live/+/+");
+		await expectOnlyLiveValues(server, reader);
+	});
 });
+
+async function expectOnlyLiveValues(server: TestServer, reader: MqttSubscriber): Promise<void> {
+	await waitUntil(
+		async () => {
+			await server.request("/api/sensors/tank/data", { method: "POST", body: "level=8" });
+			return reader.values("sensocto-live/tank/level").includes(8);
+		},
+		{ timeoutMs: WITHIN.timeout },
+	);
+	expect(reader.messages.filter(({ topic }) => topic.endsWith("/config"))).toEqual([]);
+	expect(server.process.output).toMatch(/homeassistant\/sensocto\/\w+\/#/);
+}
 
 describe.skipIf(findProgram("mosquitto") === undefined)(
 	"a broker that disconnects after a forbidden request",
@@ -175,7 +195,7 @@ describe.skipIf(findProgram("mosquitto") === undefined)(
 			await expect.poll(async () => (await server.history("tank", "level"))?.v, WITHIN).toEqual([7]);
 		});
 
-		it("gets states on the live topics if it speaks only MQTT 3.1.1 and forbids the others", async () => {
+		it("gets live values if it speaks only MQTT 3.1.1 and forbids the states", async () => {
 			const broker = (await launchMosquitto())!;
 			const guard = createServer((outer) => {
 				const inner = connect(Number(new URL(broker.url).port), "127.0.0.1");
@@ -194,9 +214,7 @@ describe.skipIf(findProgram("mosquitto") === undefined)(
 			onTestFinished(
 				async () => void (await Promise.all([reader.close(), server.stop(), broker.stop(), guard.close()])),
 			);
-			await server.request("/api/sensors/tank/data", { method: "POST", body: "level=7" });
-			await expect.poll(() => reader.values("sensocto-live/tank/level"), WITHIN).toContain(7);
-			expect(reader.messages.some(({ text }) => text.includes('"sensocto-live/tank/level"'))).toBe(true);
+			await expectOnlyLiveValues(server, reader);
 		});
 
 		it("gets states and values without the permission to retain them", async () => {

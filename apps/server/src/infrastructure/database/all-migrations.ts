@@ -121,6 +121,7 @@ import { derivedSourcesMigration } from "./migrations/0645-derived-sources.ts";
 import { formulasMigration } from "./migrations/0650-formulas.ts";
 import { upgradeGateOf18Migration } from "./migrations/0700-upgrade-gate.ts";
 import { upgradeReportMigration } from "./migrations/0701-upgrade-report.ts";
+import { splitEntitiesMigration } from "./migrations/0740-split-entities.ts";
 
 /** Migrations by name. */
 export type Migrations = Readonly<
@@ -257,4 +258,5 @@ export const MIGRATIONS: Migrations = {
 	"0650-formulas": { ...formulasMigration, isCompatible: true },
 	"0700-upgrade-gate": { ...upgradeGateOf18Migration, isCompatible: true },
 	"0701-upgrade-report": { ...upgradeReportMigration, isCompatible: true },
+	"0740-split-entities": { ...splitEntitiesMigration, isCompatible: true },
 };

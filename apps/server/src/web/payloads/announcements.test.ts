@@ -40,10 +40,10 @@ async function node(access: Pick<typeof database, "get"> = database) {
 
 it("keeps a reservation across a restart, until its row is erased", async () => {
 	const first = await node();
-	first.reserve({ source: "a", isShared: true });
+	first.reserve("a");
 	await first.store.save();
 	const restarted = await node();
-	expect(restarted.reservation()).toEqual({ source: "a", isShared: true });
+	expect(restarted.reservation()).toEqual("a");
 	await pool.query("delete from announcements where sensor_id = 'ha'");
 	await restarted.store.load();
 	expect(restarted.reservation()).toBeUndefined();

@@ -11,14 +11,6 @@ const MAX_TOTAL = 50_000;
 /** Limits on the unread messages that wait for an announcement: their number, their length, and their age in ms. */
 const HELD = { messages: 2_000, length: 4_096, ms: 30_000 };
 
-/** The state topic that feeds a signal. */
-export interface Reservation {
-	/** The topic's SHA-256 hash. */
-	readonly source: string;
-	/** Whether the signal is older than its reservation, so that other topics may have fed it too. */
-	readonly isShared: boolean;
-}
-
 interface Announced {
 	/** Entities by their state and availability topics. */
 	readonly byTopic: Map<string, Set<Entity>>;
@@ -62,7 +54,7 @@ export class Announcements {
 				`an announcement beyond the limit of ${MAX_PER_OWNER} per user or ${MAX_TOTAL} per server`,
 			);
 		const sensor_id = (entities[0]?.feeds ?? entities[0]?.sensorId ?? "").replaceAll("\0", "");
-		const row = { id, owner, sensor_id, entities: JSON.stringify(entities), source: null, is_shared: false };
+		const row = { id, owner, sensor_id, entities: JSON.stringify(entities), source: null };
 		this.#replace(row, entities);
 		if (row.entities !== (before?.row.entities ?? "[]")) this.onChanged?.(id);
 		for (const { stateTopic } of entities) this.#onAnnounced(owner, stateTopic);
@@ -82,26 +74,20 @@ export class Announcements {
 		return [...(own.byTopic.get(topic) ?? []), ...byFilter];
 	}
 
-	/** Returns the reservation of a signal. */
-	reservation(owner: string | null, sensorId: string, attributeId: string): Reservation | undefined {
-		const row = this.row(signalRowId(owner, sensorId, attributeId));
-		return row && { source: row.source!, isShared: row.is_shared };
+	/** Returns the SHA-256 hash of the state topic that has reserved a signal. */
+	reservation(owner: string | null, sensorId: string, attributeId: string): string | undefined {
+		return this.row(signalRowId(owner, sensorId, attributeId))?.source ?? undefined;
 	}
 
 	/** Reserves a signal for a state topic. Beyond the limits, a further signal stays unreserved. */
-	reserve(
-		owner: string | null,
-		sensorId: string,
-		attributeId: string,
-		{ isShared, source }: Reservation,
-	): void {
+	reserve(owner: string | null, sensorId: string, attributeId: string, source: string): void {
 		const id = signalRowId(owner, sensorId, attributeId);
 		const before = this.row(id);
-		if (before?.source === source && before.is_shared === isShared) return;
+		if (before?.source === source) return;
 		const claims = this.#byOwner.get(owner)?.claims ?? 0;
 		if (before === undefined && (claims >= MAX_PER_OWNER || this.#claims >= MAX_TOTAL)) return;
 		const sensor_id = sensorId.replaceAll("\0", "");
-		this.#replace({ id, owner, sensor_id, entities: "[]", source, is_shared: isShared }, []);
+		this.#replace({ id, owner, sensor_id, entities: "[]", source }, []);
 		this.onChanged?.(id);
 	}
 

@@ -128,11 +128,9 @@ describe("MQTT", () => {
 		expect(await told([`ha/counter/t=${text}`, "ha/counter/t=1.5"])).toEqual([signal]);
 	});
 
-	it("feeds both signals of a topic that was split, and reports it", async () => {
+	it("stores the numbers of a topic that has two sensors only in the common one", async () => {
 		const device = withSignals("ha/weather", "ha/weather/t");
-		const messages = ["ha/weather/t=35", "ha/weather/t=unknown"];
-		expect(await told(messages, device)).toEqual(["ha/weather 35", "ha/weather/t 35,null"]);
-		expect(device.misfits).toEqual(Array(2).fill(expect.stringContaining("ha/weather and ha/weather/t")));
+		expect(await told(["ha/weather/t=35"], device)).toEqual(["ha/weather 35"]);
 	});
 
 	it.each([
@@ -142,21 +140,21 @@ describe("MQTT", () => {
 		],
 		[["x/switch/t=unavailable", "x/sensor/t=2"], ["x 1,null,2"]],
 		[["x/sensor/t=blocked", "x/sensor/t=2"], ["x 1,2"]],
-		[["x/number/t=2", "x/sensor/t=3", "x/number/t=4"], ["x 1,2,3,4"]],
-	])("leaves an unreserved signal to every source that fits: %j", async (messages, signals) => {
+		[
+			["x/number/t=2", "x/sensor/t=3", "x/number/t=4"],
+			["x 1,2,4", "x/sensor/t 3"],
+		],
+	])("gives an unreserved signal to the first source that fits: %j", async (messages, signals) => {
 		const device = new TestDevice();
 		await device.send("/x", { t: 1 });
 		expect(await told(messages, device)).toEqual(signals);
 	});
 
-	it("returns a signal to the source from which a neighbour has taken it", async () => {
+	it("keeps a reserved signal for its topic, even if that has a sensor of its own", async () => {
 		const device = withSignals("x", "x/sensor/t");
-		device.announcements.reserve(null, "x", "t", {
-			source: hash("sha256", "x/switch/t/state"),
-			isShared: true,
-		});
+		device.announcements.reserve(null, "x", "t", hash("sha256", "x/sensor/t/state"));
 		const messages = ["x/sensor/t=35", "x/switch/t=ON"];
-		expect(await told(messages, device)).toEqual(["x 35", "x/sensor/t 35", "x/switch/t ON"]);
+		expect(await told(messages, device)).toEqual(["x 35", "x/switch/t ON"]);
 	});
 
 	it("stores a neighbour's null in its own sensor", async () => {

@@ -32,6 +32,4 @@ export interface AnnouncementsTable {
 	entities: string;
 	/** Set if the row instead reserves a signal for the state topic with this hash. Its id is then derived from the signal. */
 	source: string | null;
-	/** Whether other topics may feed the reserved signal too. */
-	is_shared: boolean;
 }

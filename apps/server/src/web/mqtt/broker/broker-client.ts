@@ -82,7 +82,7 @@ export class BrokerClient implements Worker {
 		scope.after(backoffMs(RECONNECT, this.#retries++), () => this.#attempt(scope));
 	}
 
-	/** An account that was set up before 1.6 may write only the announcements and the live values. */
+	/** A broker drops a forbidden message unnoticed, or closes the connection over which the devices' messages arrive. */
 	async #areStatesForbidden({ installation }: InstallationIds, scope: Scope): Promise<boolean> {
 		const { discoveryPrefix, log, published, url } = this.#context;
 		if (discoveryPrefix === null || published.length === 0) return false;
@@ -90,7 +90,7 @@ export class BrokerClient implements Worker {
 		if (!(await isForbidden(url, `${root}/-/-/json`, scope))) return false;
 		log.warn(
 			{ filter: `${root}/#` },
-			"the MQTT broker forbids the topics of retained states; announcing the live topics instead",
+			"the MQTT broker forbids the topics of retained states; nothing is announced to Home Assistant until the account may write them",
 		);
 		return true;
 	}
@@ -102,7 +102,8 @@ export class BrokerClient implements Worker {
 		if (identity === null) return INVALID_TOKEN;
 		this.#ids ??= await this.#context.installationIds();
 		const lasting = { announced: this.#announced, ...this.#ids };
-		const usesLiveTopics = await this.#areStatesForbidden(this.#ids, scope);
+		const areStatesForbidden = await this.#areStatesForbidden(this.#ids, scope);
+		const context = areStatesForbidden ? { ...this.#context, discoveryPrefix: null } : this.#context;
 		if (scope.signal.aborted) return "";
 		const client = await connectToBroker(url);
 		const { promise: ended, resolve } = Promise.withResolvers<string>();
@@ -122,13 +123,7 @@ export class BrokerClient implements Worker {
 			const retains = this.#unconfirmed < MAX_UNCONFIRMED;
 			if (!retains) log.warn("the MQTT broker seems to forbid retained states; continuing without them");
 			try {
-				this.#session = session = new BrokerSession(
-					this.#context,
-					client,
-					identity,
-					{ ...lasting, usesLiveTopics },
-					retains && !usesLiveTopics,
-				);
+				this.#session = session = new BrokerSession(context, client, identity, lasting, retains);
 				session.start();
 			} catch (error) {
 				return fail(error);

@@ -11,7 +11,7 @@ import { RetainedStates, type RetainedStatesContext } from "./retained-states.ts
 /** Dependencies and settings of {@link BrokerPublisher}. */
 export interface BrokerPublisherContext
 	extends Omit<Subscriber, "receive">,
-		Pick<RetainedStatesContext, "announced" | "installation" | "instance" | "retain" | "usesLiveTopics"> {
+		Pick<RetainedStatesContext, "announced" | "installation" | "instance" | "retain"> {
 	readonly clock: Clock;
 	/** Entries of the form `sensor` or `sensor/attribute`. */
 	readonly published: readonly string[];
@@ -38,13 +38,7 @@ export class BrokerPublisher {
 		});
 		this.#values = context.liveValues({ ...context, receive: (batches) => this.#receive(batches) });
 		const prefix = context.discoveryPrefix;
-		if (prefix !== null)
-			this.states = new RetainedStates({
-				...context,
-				prefix,
-				values: this.#values,
-				ownsUnmarked: context.published.length > 0,
-			});
+		if (prefix !== null) this.states = new RetainedStates({ ...context, prefix, values: this.#values });
 	}
 
 	/** Starts publishing. Returns false if the selection has too many attributes. */

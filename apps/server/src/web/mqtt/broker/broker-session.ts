@@ -39,7 +39,7 @@ export class BrokerSession {
 		context: BrokerSessionContext,
 		client: MqttClient,
 		identity: Identity,
-		states: Pick<BrokerPublisherContext, "announced" | "installation" | "instance" | "usesLiveTopics">,
+		states: Pick<BrokerPublisherContext, "announced" | "installation" | "instance">,
 		retains: boolean,
 	) {
 		this.#retains = retains;

@@ -22,7 +22,7 @@ function rig() {
 	}
 	let states: RetainedStates;
 	function connect(announced = new Map(), options = {}) {
-		const ids = { installation: "0123abcd", instance: "original", ownsUnmarked: true };
+		const ids = { installation: "0123abcd", instance: "original" };
 		states = new RetainedStates({ clock, announced, retain, values, prefix: "ha", ...ids, ...options });
 		for (const message of broker) states.adopt(...message);
 		return announced;
@@ -101,27 +101,3 @@ it.each([{ installation: "ffffffff" }, { instance: "copy" }])(
 		expect(broker.size).toBe(0);
 	},
 );
-
-it.each([
-	[true, 0],
-	[false, 2],
-])("clears the messages of 1.6 only if it publishes something: %s", async (ownsUnmarked, size) => {
-	const { broker, connect, deliver, shownAfter, values } = rig();
-	connect(new Map(), { instance: undefined });
-	deliver([0, 1]);
-	values.lastValues = () => undefined;
-	connect(new Map(), { ownsUnmarked });
-	await shownAfter(0);
-	expect(broker.size).toBe(size);
-});
-
-it("repeats the state on its live topic once, after Home Assistant has had time to subscribe", async () => {
-	const { connect, deliver, sent, shownAfter } = rig();
-	connect(new Map(), { usesLiveTopics: true });
-	deliver([0, 7]);
-	await shownAfter(1_000);
-	expect(sent).toMatchObject([{ state_topic: "sensocto-live/a%2Fb/temp" }]);
-	await shownAfter(1_000);
-	await shownAfter(5_000);
-	expect(sent.slice(1)).toMatchObject([{ value: 7 }]);
-});

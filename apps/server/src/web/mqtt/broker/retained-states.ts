@@ -4,13 +4,10 @@ import { getOrInsert } from "../../../infrastructure/get-or-insert.ts";
 import type { LiveSample } from "../../live-values/live-sample.ts";
 import type { LastValue, LiveBatch, LiveValues } from "../../live-values/live-values.ts";
 import { parseValue } from "../../payloads/parse-text.ts";
-import { LIVE_ROOT, selectorOf, valueTopic } from "../value-topics.ts";
+import { selectorOf, valueTopic } from "../value-topics.ts";
 import { DISCOVERY_NODE, discoveriesOf, expiryOf, isTooFast } from "./discovery.ts";
 import type { InstallationIds } from "./installation-id.ts";
 import { PresentState } from "./present-state.ts";
-
-/** Time that Home Assistant gets to subscribe to the live topic of an announced entity, in ms. */
-const SUBSCRIBE_MS = 2_000;
 
 /** Returns the topic below which an installation's states are retained. */
 export const stateRoot = (prefix: string, installation: string): string =>
@@ -23,10 +20,6 @@ export type AnnouncedSensors = Map<string, Map<string, PresentState>>;
 export interface RetainedStatesContext extends InstallationIds {
 	readonly clock: Pick<Clock, "now">;
 	readonly prefix: string;
-	/** Whether the announcements of 1.6, which name no instance, count as this server's. */
-	readonly ownsUnmarked: boolean;
-	/** Whether the announcements refer to the topics of live values, because the broker forbids those of states. */
-	readonly usesLiveTopics: boolean;
 	readonly announced: AnnouncedSensors;
 	readonly values: Pick<LiveValues, "lastValues" | "readHistory">;
 	/** Publishes a retained message. An empty one clears its topic. */
@@ -43,8 +36,6 @@ interface Retained {
 	stateMs?: number;
 	/** Whether this instance has announced the signal. Otherwise the messages may be those of its original or of a copy. */
 	isOwn?: boolean;
-	/** The time in ms at which the state is due on the live topic, because an announcement has preceded it. */
-	repeatAt?: number;
 }
 
 /**
@@ -90,10 +81,7 @@ export class RetainedStates {
 		if (retained.messages.has(topic)) return;
 		retained.messages.set(topic, payload);
 		delete retained.source;
-		if (topic === stateTopic) return;
-		const { instance, ownsUnmarked } = this.#context;
-		const mark = Object(config).sensocto_instance;
-		retained.isOwn ||= mark === undefined ? ownsUnmarked : mark === instance;
+		if (topic !== stateTopic) retained.isOwn ||= Object(config).sensocto_instance === this.#context.instance;
 	}
 
 	/** Updates every announced sensor, and these further ones. */
@@ -121,7 +109,7 @@ export class RetainedStates {
 		for (const signals of this.#retained.values())
 			for (const retained of signals.values())
 				for (const [topic, payload] of retained.isOwn ? retained.messages : [])
-					this.#send(retained, topic, payload);
+					this.#context.retain(topic, payload);
 	}
 
 	/** Clears every message. */
@@ -131,7 +119,7 @@ export class RetainedStates {
 	}
 
 	#updateSignal(signal: LastValue, delivered: readonly LiveSample[]): void {
-		const { clock, instance, prefix, usesLiveTopics, values } = this.#context;
+		const { clock, instance, prefix, values } = this.#context;
 		const { attributeId, attributeName, sensorId, sensorName } = signal;
 		const state = this.#stateOf(signal);
 		const retained = this.#retainedOf(sensorId, attributeId);
@@ -139,21 +127,15 @@ export class RetainedStates {
 		if (present === "pending") return;
 		const expiry = expiryOf(state.pace);
 		const source = JSON.stringify([present, expiry, attributeName, sensorName]);
-		const liveTopic = valueTopic(LIVE_ROOT, sensorId, attributeId);
-		if (retained.repeatAt !== undefined && retained.repeatAt <= clock.now()) {
-			delete retained.repeatAt;
-			if (present !== "none") this.#context.retain(liveTopic, JSON.stringify(present));
-		}
 		if (source === retained.source) return;
 		retained.source = source;
 		retained.isOwn = true;
 
 		// The last level keeps a signal named `config` from looking like an announcement.
-		const stateTopic = usesLiveTopics ? liveTopic : `${valueTopic(this.#root, sensorId, attributeId)}/json`;
+		const stateTopic = `${valueTopic(this.#root, sensorId, attributeId)}/json`;
 		const discoveries = discoveriesOf(prefix, stateTopic, signal, expiry, state.decline.isDetected);
 		for (const { config, topic } of discoveries)
 			this.#set(retained, topic, JSON.stringify({ ...config, sensocto_instance: instance }));
-		if (usesLiveTopics) return;
 		const hasEntity = [...retained.messages.keys()].some((topic) => topic !== stateTopic);
 		if (present === "none" || !hasEntity) return this.#set(retained, stateTopic, "");
 
@@ -166,15 +148,9 @@ export class RetainedStates {
 		retained.stateMs = present.timestamp;
 	}
 
-	#send(retained: Retained, topic: string, payload: string): void {
-		const { clock, retain, usesLiveTopics } = this.#context;
-		retain(topic, payload);
-		if (usesLiveTopics) retained.repeatAt = clock.now() + SUBSCRIBE_MS;
-	}
-
 	#set(retained: Retained, topic: string, payload: string): void {
 		const { messages } = retained;
-		if (payload !== (messages.get(topic) ?? "")) this.#send(retained, topic, payload);
+		if (payload !== (messages.get(topic) ?? "")) this.#context.retain(topic, payload);
 		if (payload === "") messages.delete(topic);
 		else messages.set(topic, payload);
 	}

@@ -1,6 +1,6 @@
 import { hash } from "node:crypto";
 import type { KnownAttribute, Readings } from "@sensocto/formats/messages";
-import { isMissing, LIMITS, phrase, readAttributeName, ValueReader } from "@sensocto/protocol";
+import { isMissing, LIMITS, readAttributeName, ValueReader } from "@sensocto/protocol";
 import { ESPHOME_STATE } from "./device-topics.ts";
 import type { Announced } from "./publication.ts";
 
@@ -17,7 +17,7 @@ const OTHER_DOMAIN =
 /**
  * The entity of a state topic. It feeds a signal of a common sensor, or else a sensor of its own.
  *
- * Invariant: no message moves an entity away from a signal that it has fed. If it has both signals, it feeds both.
+ * Invariant: no message moves an entity away from a signal that it has fed.
  */
 export interface StateEntity {
 	readonly topic: string;
@@ -32,9 +32,6 @@ export interface StateEntity {
 	readonly common: KnownAttribute | undefined;
 	readonly hasOwnSensor: boolean;
 }
-
-/** The sensors that get a value of an entity. */
-export type Destination = "common" | "own" | "both";
 
 /** Returns the entity of a state topic, or undefined for any other topic. */
 export function entityOf(topic: string, message: Readings, announced: Announced): StateEntity | undefined {
@@ -51,43 +48,27 @@ export function entityOf(topic: string, message: Readings, announced: Announced)
 }
 
 /**
- * Returns the destination of a value in one of ESPHome's domains. A signal belongs to the topic that has created it. If it
- * is older than its reservation, any topic may have fed it, so it accepts every value that fits.
+ * Returns whether a value in one of ESPHome's domains goes to the entity's own sensor. A signal of the common sensor
+ * belongs to the topic that has created it, or else to the first topic whose value fits.
  *
  * @param value undefined for an announcement
  */
-export function destinationOf(
+export function feedsOwnSensor(
 	entity: StateEntity,
 	value: unknown,
 	message: Readings,
 	announced: Announced,
-): Destination {
+): boolean {
 	const { common, commonId, hasOwnSensor, name, topic } = entity;
 	const attributeId = readAttributeName(name)?.id ?? name;
 	const source = hash("sha256", topic);
-	const reservation = announced.reservation(commonId, attributeId);
-	const hasRival = reservation !== undefined && reservation.source !== source;
-	if (common === undefined) {
-		if (hasOwnSensor || hasRival || isFull(entity, message)) return "own";
-		announced.reserve(commonId, attributeId, { source, isShared: false });
-		return "common";
-	}
-	const isShared = reservation?.isShared ?? !hasOwnSensor;
-	if (!isShared) return hasOwnSensor || hasRival ? "own" : "common";
-	if (value === undefined || isMissing(value)) return hasOwnSensor ? "own" : "common";
-	if (!fits(value, common)) return hasOwnSensor || hasRival ? "own" : "common";
-	announced.reserve(commonId, attributeId, { source, isShared });
-	if (hasOwnSensor) return "both";
-	if (hasRival)
-		message.sensor(commonId).misfit(name, phrase`"${name}" is fed by several topics, including ${topic}.`);
-	return "common";
-}
-
-/** Reports an entity that feeds both of its sensors to their owner. */
-export function reportBoth({ base, commonId, name, path }: StateEntity, message: Readings): void {
-	const ownId = `${base}/${path}`;
-	const problem = phrase`"${name}" is stored in both ${commonId} and ${ownId}, because an earlier version has split it. To store it once, delete the second sensor.`;
-	for (const id of [commonId, ownId]) message.sensor(id).misfit(name, problem);
+	const holder = announced.reservation(commonId, attributeId);
+	if (holder === source && common !== undefined) return false;
+	if (hasOwnSensor || (holder ?? source) !== source) return true;
+	if (common === undefined && isFull(entity, message)) return true;
+	if (common === undefined || (value !== undefined && !isMissing(value) && fits(value, common)))
+		announced.reserve(commonId, attributeId, source);
+	return false;
 }
 
 function fits(value: unknown, { type, unit }: KnownAttribute): boolean {

@@ -26,13 +26,12 @@ import {
 	valueAt,
 } from "@sensocto/protocol";
 import { unstorableText } from "../../../infrastructure/database/storable-json.ts";
-import type { Reservation } from "../announcements.ts";
 import { DISCOVERY_TOPIC, type Entity, readDiscovery, withPlainStates } from "../discovery.ts";
 import { isLineProtocol, readLineProtocol } from "../line-protocol.ts";
 import { parseValue } from "../parse-text.ts";
 import { readPayload } from "../read-payload.ts";
 import { DEVICE_TOPICS, type DeviceTopic, ESPHOME_STATE } from "./device-topics.ts";
-import { destinationOf, entityOf, reportBoth, type StateEntity } from "./entity-topics.ts";
+import { entityOf, feedsOwnSensor, type StateEntity } from "./entity-topics.ts";
 
 /** What an MQTT message says besides its readings. */
 export interface Publication {
@@ -48,8 +47,8 @@ export interface Publication {
 export interface Announced {
 	on(topic: string): readonly Entity[];
 	set(configTopic: string, entities: readonly Entity[]): boolean;
-	reservation(sensorId: string, attributeId: string): Reservation | undefined;
-	reserve(sensorId: string, attributeId: string, reservation: Reservation): void;
+	reservation(sensorId: string, attributeId: string): string | undefined;
+	reserve(sensorId: string, attributeId: string, source: string): void;
 	held(topic: string): string | undefined;
 	hold(topic: string, text: string): void;
 }
@@ -87,12 +86,8 @@ export function readPublication(
 	const states = entities.filter(({ stateTopic }) => stateTopic === topic);
 	const plain = withPlainStates(value, states);
 	const entity = isRecord(value) || Array.isArray(value) ? undefined : entityOf(topic, message, announced);
-	if (entity?.isEsphome) {
-		const destination = destinationOf(entity, plain, message, announced);
-		if (destination !== "common") readEntity(entity, plain, message, entities);
-		if (destination === "both") reportBoth(entity, message);
-		if (destination === "own") return {};
-	}
+	if (entity?.isEsphome && feedsOwnSensor(entity, plain, message, announced))
+		return readEntity(entity, plain, message, entities);
 	const publication =
 		readAvailability(topic, value, entities) ??
 		readDeviceTopic(topic, plain, message, entities) ??
@@ -129,7 +124,7 @@ function announce(topic: string, config: JsonRecord, message: Readings, announce
 		const { sensor, signal: name } = ESPHOME_STATE.exec(stateTopic)?.groups ?? {};
 		if (name === undefined) continue;
 		const entity = entityOf(stateTopic, message, announced);
-		const isSeparate = entity && destinationOf(entity, undefined, message, announced) === "own";
+		const isSeparate = entity && feedsOwnSensor(entity, undefined, message, announced);
 		const target = isSeparate ? message.device(entity.base, entity.path) : message.sensor(sensor!);
 		target.announce({ ...states[0]!.signal, name });
 	}
@@ -164,12 +159,8 @@ function readOtherEntity(entity: StateEntity, text: string, message: Readings): 
 	const mayBeGuessed = common !== undefined || !hasOwnSensor;
 	const isGuessed = mayBeGuessed && readOneValue(topic.split("/"), text, value, message);
 	message.isGuessed = true;
-	if (hasOwnSensor) {
-		readEntity(entity, value, message);
-		if (isGuessed) reportBoth(entity, message);
-		return {};
-	}
 	if (isGuessed) return {};
+	if (hasOwnSensor) return readEntity(entity, value, message);
 	if (common !== undefined && !Number.isFinite(numberIn(value))) {
 		const sensor = message.sensor(commonId);
 		sensor.isHeartbeat = true;
