@@ -64,7 +64,7 @@ const edits: Story = async ({ maker: { caller }, unique }) => {
 	// An export waits until the samples are stored.
 	await caller.unmeasured.get(`/api/export?sensors=${unique}`);
 	const { removal } = await caller.delete(`${at}/samples?attribute=temperature`);
-	await caller.post(`${at}/removals/${removal.id}/undo`);
+	await caller.post(`${at}/edits/${removal.id}/undo`);
 	await caller.post(`${at}/samples/shift`, { by_ms: -1 });
 	const { edit } = await caller.post(`${at}/samples/rescale`, { attribute: "temperature", factor: 0.1 });
 	await caller.post(`${at}/edits/${edit.id}/undo`);

@@ -128,7 +128,7 @@ async function sensorStory(ask: Ask, ann: { token: string }): Promise<void> {
 	await ask("GET", "/api/analysis/synchrony?sensors=strap,gift&from=0&to=60000");
 	const { removal } = await ask("DELETE", `${at}/samples?attribute=temp`);
 	await ask("GET", `${at}/removals`);
-	await ask("POST", `${at}/removals/${removal.id}/undo`);
+	await ask("POST", `${at}/edits/${removal.id}/undo`);
 	await ask("POST", `${at}/samples/shift`, { body: { by_ms: -1 } });
 	const { edit } = await ask("POST", `${at}/samples/rescale`, { body: { attribute: "temp", factor: 0.1 } });
 	await ask("GET", `${at}/edits`);

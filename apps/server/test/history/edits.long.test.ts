@@ -147,20 +147,17 @@ describe("the list of edits", () => {
 });
 
 describe("a shift", () => {
-	it.each(["with its id", "as version 1.2 has it"])(
-		"is undone %s, without the later samples",
-		async (form) => {
-			const { post, send, shift, stored } = sensor(form.replaceAll(/\W/g, ""));
-			await send({ 0: 1, 1: 2, 2: 3 });
-			const { edit_id, ...undo } = (await shift(3)).undo;
-			// The device continues with its old clock. One of its values equals the shifted one.
-			await send({ 3: 4, 4: 2, 5: 6 });
-			expect(await stored()).toBe("3:1 3+:4 4:2 5:3 5+:6");
-			const undone = await post("samples/shift", form === "with its id" ? { ...undo, edit_id } : undo);
-			expect([undone.samples, await stored()]).toEqual([3, "0:1 1:2 2:3 3+:4 4:2 5+:6"]);
-			expect((await post("samples/shift", { ...undo, edit_id })).message).toContain("already been undone");
-		},
-	);
+	it("is undone by its `undo` object, without the later samples", async () => {
+		const { post, send, shift, stored } = sensor("returned");
+		await send({ 0: 1, 1: 2, 2: 3 });
+		const { undo } = await shift(3);
+		// The device continues with its old clock. One of its values equals the shifted one.
+		await send({ 3: 4, 4: 2, 5: 6 });
+		expect(await stored()).toBe("3:1 3+:4 4:2 5:3 5+:6");
+		const undone = await post("samples/shift", undo);
+		expect([undone.samples, await stored()]).toEqual([3, "0:1 1:2 2:3 3+:4 4:2 5+:6"]);
+		expect((await post("samples/shift", undo)).message).toContain("already been undone");
+	});
 
 	it("and its undo need times that neither visible nor restorable samples have", async () => {
 		const { post, remove, send, shift, stored, undo } = sensor("crowded");

@@ -59,7 +59,7 @@ it("marks a code as missing, and names the cause if it cannot", async () => {
 	expect((await mark({ min: 8, attribute: "other" })).error).toBe("attribute_not_found");
 	const { removal, samples } = await mark({ min: -999.9, max: -999.9 });
 	expect([samples, await values(owner, "tank")]).toEqual([1, [7]]);
-	await owner.ok("POST", `/api/sensors/tank/removals/${removal.id}/undo`);
+	await owner.ok("POST", `/api/sensors/tank/edits/${removal.id}/undo`);
 	expect(await values(owner, "tank")).toEqual([-999.9, 7]);
 });
 

@@ -24,7 +24,7 @@ async function found(who: BrowserSession, text: string, count: number) {
 }
 
 describe("the search", () => {
-	it("finds sensors with the URL of their page, and also returns them in the legacy list", async () => {
+	it("finds sensors with the URL of their page", async () => {
 		await server.request("/api/sensors/barn:1/data?sensor_name=Barn", {
 			method: "POST",
 			headers: { authorization: `Bearer ${await deviceToken(ann)}` },
@@ -34,7 +34,6 @@ describe("the search", () => {
 		expect(await found(ann, "barn", 1)).toMatchObject([
 			{ kind: "sensor", id: "barn:1", title: "Barn", path: "/sensors/barn%3A1" },
 		]);
-		expect((await search(ann, "barn")).sensors).toMatchObject([{ sensor_id: "barn:1", sensor_name: "Barn" }]);
 		expect((await search(bob, "barn")).results).toEqual([]);
 	});
 

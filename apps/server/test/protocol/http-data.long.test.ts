@@ -152,7 +152,7 @@ describe("POST /api/sensors/:id/data", () => {
 			message: expect.stringContaining(limit),
 		});
 		expect((await server.request("/api/sensors/hd-large")).status).toBe(404);
-		if (limit === "bytes") expect(await post("hd-large", gzipSync(lines))).toMatchObject({ status: 422 });
+		if (limit === "bytes") expect(await post("hd-large", gzipSync(lines))).toMatchObject({ status: 413 });
 	});
 
 	it("passes the connection checks of InfluxDB clients", async () => {

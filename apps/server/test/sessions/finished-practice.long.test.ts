@@ -163,7 +163,7 @@ it("deletes and restores a practice in both of its phone's sensors", async () =>
 	const [uploaded, streamed] = sensors.map((id) => `/api/sensors/${id}`);
 	const { removal } = await guest.ok("DELETE", `${uploaded}/samples?from=${from}&to=${Date.now()}`);
 	expect(await countsFor(guest)).toEqual([0, 0]);
-	await guest.ok("POST", `${uploaded}/removals/${removal.id}/undo`);
+	await guest.ok("POST", `${uploaded}/edits/${removal.id}/undo`);
 	expect(await countsFor(host)).toEqual([2, 2]);
 	await guest.ok("DELETE", uploaded!);
 	expect(await countsFor(guest)).toEqual([0, 0]);

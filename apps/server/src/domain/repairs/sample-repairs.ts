@@ -125,25 +125,20 @@ export class SampleRepairs {
 		});
 	}
 
-	/**
-	 * Shifts samples, or undoes the entry that the request reverses.
-	 *
-	 * @param undoes the id of that entry. An `undo` object of version 1.2 names it only by its range and amount.
-	 * @throws SensoctoError `conflict`, `edit_not_found`
-	 */
-	shift(sensorId: string, shift: Shift, undoes?: string): Promise<Shifted> {
+	/** Shifts samples. @throws SensoctoError `conflict` */
+	shift(sensorId: string, shift: Shift): Promise<Shifted> {
 		return this.#shift(sensorId, async (transaction) => {
-			const edits = await listEdits(transaction.client, sensorId);
-			const reversed = edits.filter(
-				(edit) => edit.kind === "shift" && isDeepStrictEqual(reverseOf(edit), shift),
-			);
-			const id = undoes ?? reversed.find(({ undone_at }) => undone_at === null)?.id;
-			if (id === undefined) {
-				const edit = await shiftSamples(transaction, shift);
-				return { edit, samples: edit.samples!, isUndo: false };
-			}
-			if (!reversed.some((edit) => edit.id === id)) throw new SensoctoError("edit_not_found", { id });
+			const edit = await shiftSamples(transaction, shift);
+			return { edit, samples: edit.samples!, isUndo: false };
+		});
+	}
+
+	/** Moves the samples of a shift back. @throws SensoctoError `conflict`, `edit_not_found` unless `back` reverses that entry */
+	undoShift(sensorId: string, back: Shift, id: string): Promise<Shifted> {
+		return this.#shift(sensorId, async (transaction) => {
 			const edit = await undoable(transaction, id);
+			if (edit.kind !== "shift" || !isDeepStrictEqual(reverseOf(edit), back))
+				throw new SensoctoError("edit_not_found", { id });
 			return { edit, samples: await undoShift(transaction, edit), isUndo: true };
 		});
 	}
@@ -167,7 +162,7 @@ export class SampleRepairs {
 		const { clock } = this.#context;
 		const edit = (await this.list(sensorId)).find((each) => each.id === id);
 		if (edit === undefined) throw new SensoctoError("edit_not_found", { id });
-		if (edit.kind === "shift") await this.shift(sensorId, reverseOf(edit), id);
+		if (edit.kind === "shift") await this.undoShift(sensorId, reverseOf(edit), id);
 		else if (edit.kind === "rescale") await this.#undoRescale(edit);
 		else await this.restore(sensorId, id);
 		return asUndone(edit, clock.now());

@@ -1,5 +1,5 @@
 import { LIMITS, SensoctoError } from "@sensocto/protocol";
-import { doneSchema, removalSchema, sensorResponseSchema } from "@sensocto/protocol/schemas";
+import { removalSchema, sensorResponseSchema } from "@sensocto/protocol/schemas";
 import type { Ref } from "@sensocto/supervision";
 import type { FastifyRequest } from "fastify";
 import { z } from "zod";
@@ -183,23 +183,6 @@ export async function removalRoutes(app: TypedApp, context: RemovalRoutesContext
 		async ({ identity, params }) => {
 			if (!may(identity, "change", ownership.resource(params.id))) return { removals: [] };
 			return { removals: (await sensorRemovals.restorable(params.id)).map(view) };
-		},
-	);
-
-	app.post(
-		"/api/sensors/:id/removals/:removal/undo",
-		{
-			config: { permission: "sensor:change", audit: "put samples back" },
-			schema: {
-				summary: "Restore deleted samples",
-				tags,
-				params: sensorParams.extend({ removal: z.uuid() }),
-				response: { 200: doneSchema },
-			},
-		},
-		async ({ params }) => {
-			await repairs.restore(params.id, params.removal.toLowerCase());
-			return { ok: true };
 		},
 	);
 }

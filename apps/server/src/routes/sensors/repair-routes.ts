@@ -132,7 +132,9 @@ export function repairRoutes(app: TypedApp, repairs: SampleRepairs): void {
 		async ({ body: { by_ms, edit_id, from = 0, to = FOR_EVER }, params }) => {
 			checkRange(from, to);
 			const request = { fromMs: from, toMs: to, byMs: by_ms };
-			const { edit, samples } = await repairs.shift(params.id, request, edit_id);
+			const { edit, samples } = await (edit_id === undefined
+				? repairs.shift(params.id, request)
+				: repairs.undoShift(params.id, request, edit_id));
 			const isUndo = edit.undone_at !== null;
 			const { fromMs, toMs } = rangeOfEdit(edit, isUndo ? 0 : by_ms);
 			const undo = { from: new Date(fromMs).toISOString(), to: new Date(toMs).toISOString(), by_ms: -by_ms };

@@ -2,7 +2,6 @@ import type { Ref } from "@sensocto/supervision";
 import { z } from "zod";
 import type { SearchIndex } from "../../domain/search/search-index.ts";
 import type { SearchResult } from "../../domain/search/searchable.ts";
-import type { FoundSensor } from "../../domain/sensors/listing/searchable-sensors.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 
 const query = z.object({
@@ -15,17 +14,6 @@ const found = z.looseObject({
 	id: z.string(),
 	title: z.string(),
 	path: z.string().describe("URL path of the result's page."),
-});
-
-const foundSensor = z.object({
-	sensor_id: z.string(),
-	sensor_name: z.string(),
-	sensor_type: z.string(),
-	status: z.string(),
-	signal: z
-		.object({ attribute_id: z.string(), label: z.string() })
-		.nullable()
-		.describe("The matching signal, if the search terms match one."),
 });
 
 /** Registers the search route. Results are limited to what the caller may see. */
@@ -41,31 +29,17 @@ export async function searchRoutes(app: TypedApp, index: Ref<SearchIndex>): Prom
 				response: {
 					200: z.object({
 						results: z.array(found).describe("Sorted by relevance."),
-						sensors: z.array(foundSensor).describe("The sensors among all matches."),
 					}),
 				},
 			},
 		},
 		async ({ identity, query: { limit, q } }) => {
 			const results: SearchResult[] = [];
-			const sensors: z.infer<typeof foundSensor>[] = [];
-			for (const { kind, show } of index.get().find(q, identity)) {
-				if (sensors.length === limit) break;
-				if (kind !== "sensor" && results.length === limit) continue;
+			for (const { show } of index.get().find(q, identity)) {
 				const result = show();
-				if (result === undefined) continue;
-				if (results.length < limit) results.push(result);
-				if (kind === "sensor") sensors.push(asSensor(result as FoundSensor));
+				if (result !== undefined && results.push(result) === limit) break;
 			}
-			return { results: results.map((result) => ({ ...result })), sensors };
+			return { results: results.map((result) => ({ ...result })) };
 		},
 	);
 }
-
-const asSensor = ({ id, sensor_type, signal, status, title }: FoundSensor) => ({
-	sensor_id: id,
-	sensor_name: title,
-	sensor_type,
-	status,
-	signal,
-});

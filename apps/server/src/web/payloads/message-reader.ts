@@ -148,12 +148,6 @@ function timeSourceOf(
 	return hasPoints ? { checksum: checksumOf(), replacesNewest: !recipe.keep_late_lines } : "recording";
 }
 
-/** Only InfluxDB's clients need status 413. Other senders get the error of earlier releases for a message that is too large. */
-function withReleasedCode(error: unknown): unknown {
-	const isTooLarge = error instanceof SensoctoError && error.code === "data_too_large";
-	return isTooLarge ? new SensoctoError("unreadable_data", error.details) : error;
-}
-
 interface Job {
 	readonly topic: string;
 	readonly payload: Uint8Array | string;
@@ -310,10 +304,9 @@ export class MessageReader {
 		try {
 			return Object.assign(await this.#read(incoming, format, effects), { deliver });
 		} catch (error) {
-			const problem = format.kind === "lines" ? error : withReleasedCode(error);
-			if (problem instanceof SensoctoError && format.kind === "any")
-				recipes.record(format.sensorId, raw, [{ field: null, problem }]);
-			throw problem;
+			if (error instanceof SensoctoError && format.kind === "any")
+				recipes.record(format.sensorId, raw, [{ field: null, problem: error }]);
+			throw error;
 		}
 	}
 

@@ -102,13 +102,6 @@ export const EDITS: Readonly<Record<string, EditOf>> = {
 		};
 	},
 
-	"POST /api/sensors/:id/removals/:removal/undo": ({ ledger, rng }) => {
-		const removals = ledger.entries.filter(({ kind }) => kind === "removal");
-		if (removals.length === 0) return undefined;
-		const removal = rng.pick(removals);
-		return { params: { removal: removal.id }, apply: () => ledger.undo(removal) };
-	},
-
 	"POST /api/sensors/:id/edits/:edit/undo": ({ ledger, rng }) => {
 		if (ledger.entries.length === 0 || ledger.visible.length === 0) return undefined;
 		const entry = rng.pick(ledger.entries);
@@ -175,12 +168,10 @@ function deletion(device: Device): Edit | undefined {
 	};
 }
 
-/** Sends the `undo` object of a shift, as it is or in the form of version 1.2. */
-function undoObject({ ledger, rng }: Device, shift: Entry): Edit | undefined {
+/** Sends the `undo` object of a shift. */
+function undoObject({ ledger }: Device, shift: Entry): Edit | undefined {
 	if (ledger.visible.length === 0) return undefined;
-	const { by_ms, from, to } = shift.request!;
-	const body = rng.chance(0.5) ? shift.request! : { from, to, by_ms };
-	return { body, mayConflict: true, apply: () => ledger.undo(shift) };
+	return { body: shift.request!, mayConflict: true, apply: () => ledger.undo(shift) };
 }
 
 /** Chooses a signal with visible samples, and a range from one of them to a later one. No range means all times. */

@@ -40,7 +40,6 @@ const REQUESTS: readonly (readonly [method: string, route: string, body?: Body])
 	["POST", `${SENSOR}/samples/shift`, { from: 1_000, to: 2_000, by_ms: 1_000 }],
 	["POST", `${SENSOR}/samples/missing`, { attribute: "level" }],
 	["POST", `${SENSOR}/restore`, {}],
-	["POST", `${SENSOR}/removals/${UNKNOWN_ID}/undo`, {}],
 	["POST", "/api/me/thresholds", { sensor_id: "nobody", above: 1 }],
 	["POST", "/api/me/thresholds", { sensor_id: "clumsy", attribute_id: "note", above: 1 }],
 	["POST", "/api/me/thresholds", { sensor_id: "clumsy", attribute_id: "level", webhook: "my hook" }],
