@@ -73,8 +73,8 @@ const ROOMS = `
 	insert into rooms (id, name, practice_user_id, waiting_room, calls_enabled, media_playback_enabled,
 		object_3d_enabled, live_audience, history_audience)
 	select practice_room, 'Practice', id, true, false, false, false, 'hosts', 'hosts' from person;
-	insert into room_memberships (room_id, user_id, role, shares_practice, practice_grants)
-	select room, id, case when is_host then 'owner' else 'member' end, true, '[{"from": null, "until": null}]'
+	insert into room_memberships (room_id, user_id, role, practice_grants)
+	select room, id, case when is_host then 'owner' else 'member' end, '[{"from": null, "until": null}]'
 	from person;
 	insert into room_guests (room_id, guest_id, role)
 	select room, 'guest_' || md5(id::text), 'member' from person where is_host;
@@ -139,8 +139,6 @@ function history(): string {
 			case signal when 'rr' then ('{${intervals}}'::float4[])[1:${kept}] else '{21.5}' end, hour, 0
 		from use;
 		insert into history_hours (series_id, hour, dirty, span_ms) select series, hour, false, ${SESSION_MS} from use;
-		insert into history_packing (packed_until) values ('infinity')
-		on conflict (is_only) do update set packed_until = 'infinity';
 		insert into sensor_connections (id, sensor_id, connected_at, disconnected_at)
 		select pg_temp.seeded_id(${KINDS.other}, number), pg_temp.seeded_id(${KINDS.sensor}, series), hour,
 			hour + interval '${SESSION_MS} ms'

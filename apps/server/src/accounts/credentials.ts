@@ -8,7 +8,7 @@ const ADMIN = "+admin";
 
 /**
  * Matches a credential name: `KIND:ID`, then `@NUMBER` unless it is 0, then `+admin` if it needs that role. The number is
- * a user's epoch, or a guest's device. Version 1.4 ignores the latter, and so still accepts the name.
+ * a user's epoch, or a guest's device.
  */
 const NAME = /^(\w+):([^@+]*)(?:@(\d+))?(\+admin)?$/;
 

@@ -25,11 +25,12 @@ export interface Grant {
 	readonly except?: ReadableRange;
 	/** The device times to which the owner has shifted samples, and those among them that the grant covers. */
 	readonly shifted?: { readonly times: readonly ReadableRange[]; readonly covered: readonly ReadableRange[] };
-	/** The signals that a closed grant has shared. Absent in the grants of version 1.1, which name all signals. */
+	/** The signals that a closed grant has shared. If it is absent, the grant names all signals. */
 	readonly signals?: readonly string[];
-	/** Set if the server times only enclose the true ones: for a practice with a guessed start, or for several that overlap. */
-	readonly isGuess?: true;
-	/** Set for the grant of one uploaded practice. Version 1.4 has joined such grants, and marked only the guesses. */
+	/**
+	 * Set for the grant of an uploaded practice, which a host gets whole or not at all. If its start was guessed, or if
+	 * several overlap, the server times only enclose the true ones.
+	 */
 	readonly isUpload?: true;
 }
 
@@ -88,9 +89,6 @@ export const isActive = ({ isHidden, isPaused, leftAt }: Sharing): boolean =>
 /** Returns the grant that covers new samples. */
 export const openGrant = ({ grants }: Sharing): Grant | undefined =>
 	grants.at(-1)?.until === null ? grants.at(-1) : undefined;
-
-/** Whether a host gets the practice of a grant whole or not at all. */
-export const isIndivisible = ({ isGuess, isUpload }: Grant): boolean => isUpload ?? isGuess ?? false;
 
 /** Whether a stop covers any part of a period. */
 export const isStoppedDuring = ({ stops = [] }: Sharing, period: PracticeGrant): boolean =>

@@ -38,7 +38,7 @@ export interface Pairing {
 	readonly roomId: string;
 	/** Name of the credential that paired the phone. The phone's access ends with it. */
 	readonly parent: string | null;
-	/** The room's settings that the phone got when it was paired. Absent in the keys of version 1.2. */
+	/** The room's settings that the phone got when it was paired. Absent if its key does not record them. */
 	readonly audience?: RoomAudience | undefined;
 }
 

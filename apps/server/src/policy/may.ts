@@ -5,7 +5,6 @@ import {
 	coveredBy,
 	type Grant,
 	grantsFor,
-	isIndivisible,
 	isSharedLive,
 	isStoppedDuring,
 	isWithheld,
@@ -330,7 +329,7 @@ function readsPracticeSession(person: Person, { room, sensors, startedAt }: Sess
 		.every(([, sharing]) => {
 			if (isStoppedDuring(sharing, start)) return false;
 			const upload = sharing.grants.findLast(
-				(grant) => isIndivisible(grant) && grant.deviceFrom! <= startedAt && startedAt < grant.deviceUntil!,
+				(grant) => grant.isUpload && grant.deviceFrom! <= startedAt && startedAt < grant.deviceUntil!,
 			);
 			return (
 				upload === undefined ||

@@ -1,10 +1,8 @@
-import { DAY_MS } from "@sensocto/protocol";
 import { type Kysely, sql } from "kysely";
 import type pg from "pg";
-import type { Room } from "../domain/rooms/room.ts";
 import type { Schema } from "../infrastructure/database/schema.ts";
 import type { StoredSignal } from "../storage/history/part.ts";
-import { courseEndingAt, type DemoCourse } from "./demo-course.ts";
+import type { DemoCourse } from "./demo-course.ts";
 
 /** Returns how far the demo's course has been simulated. */
 export async function recordedCourse(kysely: Kysely<Schema>): Promise<DemoCourse | undefined> {
@@ -26,21 +24,6 @@ export async function recordCourse(client: pg.ClientBase, course: DemoCourse): P
 		course.weeks,
 		new Date(course.practisedUntil),
 	]);
-	// Without this step, version 1.3 would simulate its own sessions.
-	await client.query("insert into demo_room_steps values ('sessions') on conflict do nothing");
-}
-
-/** Returns the course that version 1.3 has simulated, if any. Its last meeting was one day before the room was created. */
-export async function courseOfEarlierVersion(
-	kysely: Kysely<Schema>,
-	room: Room,
-): Promise<DemoCourse | undefined> {
-	const step = await kysely
-		.selectFrom("demo_room_steps")
-		.select("step")
-		.where("step", "=", "sessions")
-		.executeTakeFirst();
-	return step && courseEndingAt(room.createdAt.getTime() - DAY_MS);
 }
 
 /** Returns the starts of the hours since a time in which one of these signals has samples, in ms. */

@@ -15,7 +15,7 @@ import type { HistoryPart, StoredSignal } from "../storage/history/part.ts";
 import type { AdoptedSensor } from "../storage/history/staging/adopt-series.ts";
 import type { StagedSamples, StagedSeries } from "../storage/history/staging/staged-samples.ts";
 import { continueCourse, currentCourse, DEMO_PLAN, DEMO_RATIO, type DemoSession } from "./demo-course.ts";
-import { courseOfEarlierVersion, recordCourse, recordedCourse, usedHours } from "./demo-course-rows.ts";
+import { recordCourse, recordedCourse, usedHours } from "./demo-course-rows.ts";
 
 /** A less steady person would often not follow the pacer at all, and such a session counts for no trend. */
 const MIN_STEADINESS = 0.47;
@@ -67,7 +67,7 @@ export async function storeDemoSessions(
 	const nowMs = clock.now();
 	const { kysely } = database.get();
 	const recorded = await recordedCourse(kysely);
-	const before = currentCourse(recorded ?? (await courseOfEarlierVersion(kysely, room)), nowMs);
+	const before = currentCourse(recorded, nowMs);
 	const used = await usedHours(kysely, [...stored.values()].flat(), before.startedAt - DAY_MS);
 	const { course, sessions: due } = continueCourse(before, nowMs, used);
 	if (due.length === 0) return true;

@@ -94,7 +94,7 @@ describe("a shared note", () => {
 		expect((await notes(owner)).map(({ author }) => author.name)).toEqual(["Gina", "Guest"]);
 	});
 
-	it("of version 1.6 reaches only rooms that its author is in", async () => {
+	it("without a list of rooms reaches only rooms that its author is in", async () => {
 		await write(host, "old");
 		await queryDatabase(server.dataDir, "update room_annotations set shared_in = null");
 		await share(await next.room(owner), { history: "all" });
@@ -139,7 +139,7 @@ describe("an annotation of a whole room", () => {
 		expect(await texts(owner)).toEqual(["member", "operator"]);
 	});
 
-	it("of version 1.6 stays after a withdrawal", async () => {
+	it("without a list of sensors stays after a withdrawal", async () => {
 		await mark(host, "old", first);
 		await queryDatabase(
 			server.dataDir,

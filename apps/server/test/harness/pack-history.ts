@@ -3,7 +3,6 @@ import pg from "pg";
 import { expect } from "vitest";
 import type { DatabaseAccess } from "../../src/infrastructure/database/database.ts";
 import { HistoryMaintenance } from "../../src/storage/history/hours/maintenance.ts";
-import { HistoryPacker } from "../../src/storage/history/packing/history-packer.ts";
 
 /** The view has both values of a replaced point until its hour is merged. */
 const REPLACED = `select concat(series_id, ' ', ts) as point from sensor_attribute_data
@@ -32,7 +31,6 @@ export async function packHistory(connection: pg.ClientConfig): Promise<void> {
 		const digest = async () => (await pool.query(DIGEST, [now, replaced])).rows;
 		const before = await digest();
 		await new HistoryMaintenance({ ...context, logger: log, waiting: () => 0, retention }).runOnce();
-		await new HistoryPacker({ ...context, log }).run();
 		expect(warnings).toEqual([]);
 		const packed = await pool.query(
 			"select from sensor_attribute_chunks where samples is not null and t0 < $1::timestamptz - interval '1 hour'",

@@ -77,12 +77,11 @@ it("has people who follow the room's pacer", { timeout: 120_000 }, async () => {
 	expect((await reportOf(session.id)).people[2]!.paced!.breathing_rate.value).toBeGreaterThan(21);
 });
 
-it("starts a new course if version 1.3 created the room long ago", { timeout: 180_000 }, async () => {
+it("starts a new course if the last one was long ago", { timeout: 180_000 }, async () => {
 	const ids = (await sessions()).map(({ id }) => id);
 	await queryDatabase(
 		server.dataDir,
-		`delete from demo_course;
-		delete from practice_plans;
+		`update demo_course set started_at = started_at - interval '200 days', practised_until = practised_until - interval '200 days';
 		delete from recordings where owner_id is null;
 		update recordings set from_at = from_at - interval '200 days', to_at = to_at - interval '200 days';
 		update rooms set created_at = created_at - interval '200 days'`,

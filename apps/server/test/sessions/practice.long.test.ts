@@ -236,9 +236,9 @@ it.each([
 	await gil.ok(method, path());
 	await gil.ok("POST", "/api/rooms/join", { code: room.code });
 	expect(await namesFor(host)).not.toContain("Practice");
-	expect(await queryDatabase(server.dataDir, "select role from room_guests where shares_practice")).toEqual(
-		[],
-	);
+	expect(
+		await queryDatabase(server.dataDir, "select role from room_guests where practice_grants <> '[]'"),
+	).toEqual([]);
 });
 
 it("ends the sharing when one sensor is withdrawn, also from a deleted room", async () => {

@@ -21,7 +21,7 @@ export interface GuestsTable {
 	former_names: Generated<string[]>;
 	/** SHA-256 of each of the guest's secrets. */
 	key_hashes: Buffer[];
-	/** By key hash in hexadecimal. It lacks the devices that version 1.4 has signed in. */
+	/** By key hash in hexadecimal. A device whose details are not known has no entry. */
 	devices: Generated<Record<string, DeviceDetails>>;
 	/** Keyed hash of the IP network from which the guest was created. */
 	network_hash: string;

@@ -183,7 +183,7 @@ export class Memberships {
 		const event: RoomEvent = { kind: "changed" };
 		if (role === "member" || role === "viewer") {
 			const joined_at = new Date(room.joinedAt.get(id) ?? this.#now);
-			const membership = { role, joined_at, is_uninvited: room.uninvited.has(id), shares_practice: false };
+			const membership = { role, joined_at, is_uninvited: room.uninvited.has(id), practice_grants: "[]" };
 			const isReadable = await rows.guests.addUnlessRestricted(room.id, id, membership, event);
 			if (!isReadable) return;
 		} else if (role === undefined && departure !== undefined) {

@@ -30,7 +30,7 @@ export class Room implements RoomResource {
 	readonly topic: string;
 	readonly createdAt: Date;
 	readonly members = new RoomMembers();
-	/** When each member joined, in ms since 1970. A guest who joined under version 1.2 has no entry. */
+	/** When each member joined, in ms since 1970. For a guest, it may be unknown. */
 	readonly joinedAt = new Map<string, number>();
 	/** Members without an account. */
 	readonly guests = new Set<string>();

@@ -56,8 +56,6 @@ export interface RoomMembershipsTable {
 	joined_at: Stamp;
 	/** Joined a public room without its code. */
 	is_uninvited: Generated<boolean>;
-	/** For version 1.2: whether `practice_grants` covers all times. Writing it replaces the grants. */
-	shares_practice: Generated<boolean>;
 	practice_grants: PracticeGrantsColumn;
 }
 
@@ -76,14 +74,12 @@ export interface RoomGuestsTable {
 	guest_id: string;
 	/** Null after the guest left or was removed. */
 	role: "admin" | "member" | "viewer" | null;
-	/** Null if the guest joined under version 1.2. */
+	/** Null if it is not known. */
 	joined_at: Date | null;
 	was_viewer: Generated<boolean>;
 	blocked_code: string | null;
 	/** Joined a public room without its code. */
 	is_uninvited: Generated<boolean>;
-	/** See {@link RoomMembershipsTable.shares_practice}. */
-	shares_practice: Generated<boolean>;
 	practice_grants: PracticeGrantsColumn;
 }
 

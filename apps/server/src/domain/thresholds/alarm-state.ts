@@ -12,17 +12,17 @@ import type { Bounds } from "./bounds.ts";
 import { isSilenced } from "./quiet-hours.ts";
 import type { Threshold } from "./thresholds.ts";
 
-/** A quoted sample. Version 1.1 did not record `sampleTime`. */
+/** A quoted sample. */
 export interface Reading {
 	/** Null if there was no value, or if it is deleted or hidden. */
 	readonly value: number | null;
 	/** Set for a switch or a door. */
 	readonly state?: SwitchState | null;
-	/** Device time in ms. */
+	/** Device time in ms, if it is known. */
 	readonly sampleTime?: number | undefined;
 }
 
-/** A sample beyond a limit, at a server time in ms. Version 1.1 did not record `limit`. */
+/** A sample beyond a limit, at a server time in ms. */
 export interface Crossing extends Reading {
 	readonly at: number;
 	readonly limit?: AlarmLimit | undefined;
@@ -35,7 +35,7 @@ export interface Alarm extends Crossing {
 	readonly reason?: UncheckedReason;
 	/** Whether the sample arrived more than a minute late. If so, `at` is the time of the sample. */
 	readonly isLate?: boolean;
-	/** For an alarm about silence: when the signal or the sensor was last known to work. Version 1.4 did not record it. */
+	/** For an alarm about silence: when the signal or the sensor was last known to work. */
 	readonly silentSince?: number | undefined;
 	readonly endedAt: number | null;
 	readonly isAcknowledged: boolean;
@@ -60,7 +60,7 @@ export interface AlarmState extends SignalFacts {
 	readonly reason: UncheckedReason | null;
 	/** When the last value arrived, while the signal is overdue. Null otherwise, or if that is not known. */
 	readonly lastValueAt: number | null;
-	/** Whether the sensor has been online since it was last offline. Version 1.1 needs it to raise an offline alarm. */
+	/** Whether the sensor has been online since it was last offline. */
 	readonly isArmed: boolean;
 	/** Grows with each change of the state, on any node. See {@link nextVersion} and {@link changedAt}. */
 	readonly version: number;
@@ -77,7 +77,7 @@ export function changedAt({ version }: AlarmState): number | null {
 	return version === 0 ? null : version;
 }
 
-/** Returns the version for a change. Released nodes compare versions with times, so it is the time unless that is too small. */
+/** Returns the version for a change. It is the time of the change, unless that is too small. */
 export function nextVersion({ version }: AlarmState, now: number): number {
 	return Math.max(now, version + 1);
 }
@@ -141,24 +141,6 @@ export function limitOf(
 /** Whether the state differs from the one last notified, and no mute is in force. */
 export function isNotificationDue(threshold: Threshold, now: number): boolean {
 	return activeAlarm(threshold)?.at !== threshold.notified?.at && !isSilenced(threshold, now);
-}
-
-/** Completes a state that version 1.1 has computed. That version notifies an alarm at its start or never. */
-export function fromOlderVersion(threshold: Threshold): Threshold {
-	const active = activeAlarm(threshold);
-	const isNotified = active && (active.at === threshold.notified?.at || !isSilenced(threshold, active.at));
-	return { ...threshold, reason: null, notified: isNotified ? active : null };
-}
-
-/** Completes a state that version 1.3 or an older one has stored without its facts. */
-export function withImpliedFacts(threshold: Threshold): Threshold {
-	const { pending, reason, version } = threshold;
-	if (reason !== null && reason !== "overdue")
-		return { ...threshold, last: null, obstacle: { reason, since: version } };
-	const quote = pending ?? activeAlarm(threshold);
-	if (quote === null) return { ...threshold, last: null, obstacle: null };
-	const { at, sampleTime, state = null, value } = quote;
-	return { ...threshold, last: { at, sampleTime, state, value }, obstacle: null };
 }
 
 /** Returns an alarm without the sample that it quotes. */

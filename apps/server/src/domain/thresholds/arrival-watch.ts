@@ -162,8 +162,7 @@ export class ArrivalWatch implements SensorWatcher {
 	adopt(shared: Arrivals | undefined): void {
 		if (shared === undefined || shared.version === this.#sharedVersion) return;
 		if (shared.version < this.#arrivals.version) return;
-		// Version 1.3 does not count the zeros.
-		this.#arrivals = { ...shared, intervals: { ...NO_INTERVALS, ...shared.intervals } };
+		this.#arrivals = shared;
 		this.#learn(this.#arrivals.intervals);
 		const isUninterrupted = shared.hasArrived && this.#countsFrom === shared.silentSince;
 		this.#intervalStart = isUninterrupted ? shared.silentSince : null;

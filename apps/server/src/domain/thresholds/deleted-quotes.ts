@@ -25,7 +25,7 @@ export function affects(edit: Pick<DeletedSamples, "attributeId" | "derivedIds">
 export function isDeleted(threshold: Threshold, quote: Reading | null, deleted: DeletedSamples): boolean {
 	if (quote?.value == null || threshold.sensorId !== deleted.sensorId) return false;
 	const { attributeId, fromMs, toMs, values } = deleted;
-	// A quote from version 1.1 has no time, so it may be any sample.
+	// A quote without a time may be any sample.
 	const time = quote.sampleTime ?? fromMs;
 	if (!affects(deleted, threshold.attributeId)) return false;
 	const isDerived = attributeId !== null && attributeId !== threshold.attributeId;

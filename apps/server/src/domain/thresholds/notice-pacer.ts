@@ -15,7 +15,7 @@ const HELD_END_RETRY_MS = 60_000;
 export interface Notice {
 	/**
 	 * A `pause` is due when the pause ends. Queueing it lets the pause survive a restart or a drain. An end that waits
-	 * for the all-clear is one too, so that a node of version 1.2 discards it.
+	 * for the all-clear is one too.
 	 */
 	readonly by: Channel | "pause";
 	readonly is: "raised" | "ended" | "test";

@@ -22,7 +22,7 @@ export interface Arrivals {
 	readonly hasArrived: boolean;
 	/**
 	 * The silence counts from this time if it is later than `silentSince`: because of downtime, or because the signal
-	 * reports only changes and its sensor has sent something else. Version 1.3 does not update it.
+	 * reports only changes and its sensor has sent something else.
 	 */
 	readonly countsFrom?: number;
 	/** When the last usable value arrived, or watching began, plus the downtime since. */

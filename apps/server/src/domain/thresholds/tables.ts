@@ -49,8 +49,7 @@ export interface ThresholdsTable extends Stamped {
 	state_version: Generated<number>;
 	state_details: ColumnType<StateDetails | null, never, string | null>;
 	unit: string | null;
-	/** Null if only versions before 1.4 have set the limits. */
-	limits_set_at: Date | null;
+	limits_set_at: Generated<Date>;
 	rescaling: ColumnType<Rescaling | null, string | null | undefined, string | null>;
 	raised_late: Generated<boolean>;
 	raised_state: SwitchState | null;
@@ -58,12 +57,9 @@ export interface ThresholdsTable extends Stamped {
 	failure: ColumnType<Threshold["failure"], string | null | undefined, string | null>;
 }
 
-/**
- * The state that version 1.1 does not update. It applies only while `version` and `alarm.at` match the other columns.
- * Version 1.3 does not write the facts.
- */
-interface StateDetails extends Pick<AlarmState, "notified" | "reason" | "version">, Partial<SignalFacts> {
+/** The parts of the state that have no column. Null before the first change. */
+interface StateDetails
+	extends Pick<AlarmState, "lastValueAt" | "notified" | "reason" | "version">,
+		SignalFacts {
 	readonly alarm: Pick<Alarm, "at" | "limit" | "reason" | "sampleTime" | "silentSince"> | null;
-	/** Version 1.2 does not write it. */
-	readonly lastValueAt?: number | null;
 }

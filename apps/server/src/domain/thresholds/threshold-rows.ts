@@ -1,6 +1,5 @@
 import type { Selectable } from "kysely";
 import { noDeliveries } from "./alarm-channels.ts";
-import { fromOlderVersion, withImpliedFacts } from "./alarm-state.ts";
 import type { ThresholdsTable } from "./tables.ts";
 import type { Threshold } from "./thresholds.ts";
 
@@ -15,7 +14,7 @@ export function choiceColumns(threshold: Threshold) {
 		margin,
 		webhook,
 		unit: threshold.unit,
-		limits_set_at: date(threshold.limitsSetAt),
+		limits_set_at: new Date(threshold.limitsSetAt),
 		rescaling: threshold.rescaling && JSON.stringify(threshold.rescaling),
 		webhook_grouped: threshold.webhookGrouped,
 		webhook_format: threshold.webhookFormat,
@@ -64,12 +63,12 @@ export function stateColumns(threshold: Threshold) {
 	};
 }
 
-/** Reads a row that any version has written. */
+/** Reads a row. */
 export function thresholdOf(row: Selectable<ThresholdsTable>): Threshold {
 	const { above, attribute_id, below, id, margin, muted_until, owner_id, quiet, raised_at, webhook } = row;
 	const details = row.state_details;
 	const alarm = raised_at && {
-		...(details?.alarm?.at === raised_at.getTime() && details.alarm),
+		...details?.alarm,
 		at: raised_at.getTime(),
 		cause: row.raised_cause,
 		value: row.raised_value,
@@ -80,7 +79,7 @@ export function thresholdOf(row: Selectable<ThresholdsTable>): Threshold {
 		// The user was already notified before the restart.
 		isSilent: true,
 	};
-	const threshold = {
+	return {
 		id,
 		above,
 		below,
@@ -110,7 +109,7 @@ export function thresholdOf(row: Selectable<ThresholdsTable>): Threshold {
 		mailOnEnd: row.mail_on_end,
 		mutedUntil: muted_until?.getTime() ?? null,
 		unit: row.unit,
-		limitsSetAt: (row.limits_set_at ?? row.created_at).getTime(),
+		limitsSetAt: row.limits_set_at.getTime(),
 		rescaling: row.rescaling,
 		notified: details?.notified ?? null,
 		reason: details?.reason ?? null,
@@ -118,6 +117,4 @@ export function thresholdOf(row: Selectable<ThresholdsTable>): Threshold {
 		last: details?.last ?? null,
 		obstacle: details?.obstacle ?? null,
 	};
-	if (details?.version !== row.state_version) return withImpliedFacts(fromOlderVersion(threshold));
-	return details.obstacle === undefined ? withImpliedFacts(threshold) : threshold;
 }

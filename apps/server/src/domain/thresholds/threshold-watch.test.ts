@@ -172,28 +172,6 @@ it("reports an alarm at the end of the quiet hours, and its end after a mute", a
 	expect(events(cluster)).toEqual(["raised value", "ended value"]);
 });
 
-it("continues an alarm that version 1.1 has stored, and reports only its end", async () => {
-	const row = { raised_at: new Date(1_000), raised_cause: "value", raised_value: 120, acknowledged_at: null };
-	const { clock, cluster, send } = await watching({ ...row, state_version: 1_000 }, 130);
-	await send(50);
-	await clock.advance(1_000);
-	expect(events(cluster)).toEqual(["ended value"]);
-});
-
-it("continues an alarm that a node of version 1.1 has raised", async () => {
-	const { clock, cluster, send } = await watching({});
-	const { member } = await cluster.start();
-	await clock.advance(2_000);
-	const at = clock.now();
-	const alarm = { at, cause: "value", value: 120, endedAt: null, isAcknowledged: false, isSilent: false };
-	member.peers.broadcast("thresholds.state", { id: ID, alarm, isArmed: true, pending: null, version: at });
-	await clock.advance(1_000);
-	expect(cluster.status()).toBe("firing above");
-	await send(50);
-	await clock.advance(1_000);
-	expect(events(cluster)).toEqual(["ended value"]);
-});
-
 it("continues from the stored facts after a crash, without the sensor's last value", async () => {
 	const { clock, cluster, send } = await watching({ on_offline: false }, 120);
 	await send(null);
@@ -215,17 +193,6 @@ it("compares edited limits with the newest value after a restart, which has chan
 	await cluster.connectWithLastValue(await cluster.start());
 	await cluster.edit({ above: 80 });
 	expect(cluster.raised).toMatchObject([{ value: 90 }]);
-});
-
-it("continues an alarm that version 1.3 has stored without its facts", async () => {
-	const alarm = { at: 1_000, limit: { side: "above", value: 100 } };
-	const notified = { ...alarm, cause: "value", value: 120, endedAt: null };
-	const row = { raised_at: new Date(1_000), raised_cause: "value", raised_value: 120, acknowledged_at: null };
-	const state_details = { alarm, notified, lastValueAt: null, reason: null, version: 1_000 };
-	const cluster = new AlarmCluster(new SeededRng(1), { ...row, state_details, state_version: 1_000 });
-	await cluster.connect(await cluster.start());
-	await cluster.clock.advance(5_000);
-	expect([cluster.status(), events(cluster)]).toEqual(["firing above", []]);
 });
 
 it("removes a deleted sample from its alarm and from the queued notifications", async () => {

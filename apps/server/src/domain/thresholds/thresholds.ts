@@ -15,11 +15,9 @@ import {
 	type Alarm,
 	type AlarmState,
 	activeAlarm,
-	fromOlderVersion,
 	isNotificationDue,
 	nextVersion,
 	stateOf,
-	withImpliedFacts,
 } from "./alarm-state.ts";
 import { type Bounds, defaultMargin, isPossible } from "./bounds.ts";
 import { isSilenced } from "./quiet-hours.ts";
@@ -120,12 +118,10 @@ export class Thresholds {
 				for (const [id, groups] of batch) await this.#save(id, groups);
 			},
 		});
-		peers.on<Partial<AlarmState> & { id: string }>("thresholds.state", (other) => {
+		peers.on<AlarmState & { id: string }>("thresholds.state", (other) => {
 			const known = this.#byId.get(other.id);
 			if (known === undefined) return;
-			const received = { ...known, ...other };
-			const state = other.notified === undefined ? fromOlderVersion(received) : received;
-			this.#merge(known, other.obstacle === undefined ? withImpliedFacts(state) : state);
+			this.#merge(known, { ...known, ...other });
 			this.#saveLater(known.id); // The other node may stop before the database is back.
 		});
 	}
@@ -297,7 +293,7 @@ export class Thresholds {
 	forget(sensorId: string): void {
 		for (const threshold of this.ofSensor(sensorId)) {
 			const { alarm, id, noDataS, notified, onOffline } = threshold;
-			// With these settings, version 1.1 raises no alarm for the empty id.
+			// The same change as in `ERASURE_RULES`.
 			const settings = {
 				unit: null,
 				rescaling: null,
@@ -373,7 +369,7 @@ export class Thresholds {
 		};
 		const unsaved = this.unsaved.get(stored.id);
 		if (known && known.version > stored.version) merged = { ...merged, ...stateOf(known) };
-		// A node of an older version stores a state that it has received without these fields.
+		// A copy of the same state has lost its undefined fields, and would look like a change.
 		if (known?.version === stored.version) {
 			const { last, notified, obstacle, reason } = known;
 			merged = { ...merged, last, notified, obstacle, reason };

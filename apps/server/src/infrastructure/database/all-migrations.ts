@@ -122,6 +122,10 @@ import { formulasMigration } from "./migrations/0650-formulas.ts";
 import { upgradeGateOf18Migration } from "./migrations/0700-upgrade-gate.ts";
 import { upgradeReportMigration } from "./migrations/0701-upgrade-report.ts";
 import { splitEntitiesMigration } from "./migrations/0740-split-entities.ts";
+import { completeGrantsMigration } from "./migrations/0750-complete-grants.ts";
+import { completeAlarmsMigration } from "./migrations/0751-complete-alarms.ts";
+import { packHistoryMigration } from "./migrations/0752-pack-history.ts";
+import { oldStatesMigration } from "./migrations/0753-old-states.ts";
 
 /** Migrations by name. */
 export type Migrations = Readonly<
@@ -259,4 +263,8 @@ export const MIGRATIONS: Migrations = {
 	"0700-upgrade-gate": { ...upgradeGateOf18Migration, isCompatible: true },
 	"0701-upgrade-report": { ...upgradeReportMigration, isCompatible: true },
 	"0740-split-entities": { ...splitEntitiesMigration, isCompatible: true },
+	"0750-complete-grants": { ...completeGrantsMigration, isCompatible: true },
+	"0751-complete-alarms": { ...completeAlarmsMigration, isCompatible: true },
+	"0752-pack-history": { ...packHistoryMigration, isCompatible: true },
+	"0753-old-states": { ...oldStatesMigration, isCompatible: true },
 };

@@ -26,7 +26,7 @@ export async function readPassphrase(
 /**
  * Returns the passphrases to try on a backup, the likeliest first.
  *
- * Versions up to 1.2 read every file as UTF-8, with its byte order mark. The list has their reading of this file, and of
+ * Old backups were encrypted with the file read as UTF-8, with its byte order mark. The list has that reading of this file, and of
  * every file that a Windows editor makes from the same text, because the original file may be lost.
  */
 export async function readPassphraseCandidates(file: string | undefined): Promise<string[] | undefined> {

@@ -16,6 +16,7 @@ const DELETED_WITH_ROW: Record<string, string> = {
 	announcements: "id entities source",
 	attached_recordings: "room_id source recording_id name author_id author_name",
 	awaited_conversions: "attribute_id",
+	bio_states: "state",
 	blob_refs: "name",
 	connector_sensor_types: "sensor_type",
 	connectors: "external_id connector_type",

@@ -95,10 +95,7 @@ export const ERASURE_RULES = {
 				(select coalesce(jsonb_agg(s), '[]') from jsonb_array_elements(sensors) s where s ->> 'sensor_id' <> all($1))
 			where jsonb_path_query_array(sensors, '$[*].sensor_id') ?| $1`,
 		"bio_states.subject": `delete from bio_states
-			where module in ('NoveltyDetector', 'PredictiveLoadBalancer', 'CoAccess') and subject = any($1)`,
-		// Versions up to 1.6 stored which sensors were viewed in succession.
-		"bio_states.state": `delete from bio_states where module = 'CoAccess'
-			and exists (select from unnest($1::text[]) id where strpos(state, to_json(id)::text) > 0)`,
+			where module in ('NoveltyDetector', 'PredictiveLoadBalancer') and subject = any($1)`,
 		"outbox.event": `update outbox set event = '{"kind": "changed"}' where event ->> 'sensorId' = any($1)`,
 		// The id of an entry for a read is derived from the sensor's id, and would suppress the next sensor's entry.
 		"audit_log.entity_id": `update audit_log set entity_id = null, changes = '{}', sensor_owner = null,

@@ -81,8 +81,6 @@ export const HISTORY = {
 	/** Interval between checks for days to move into files, in ms, and the fraction of time that moving may take. */
 	moveMs: HOUR_MS,
 	moveShare: 0.25,
-	/** Interval between checks for history of earlier releases to pack, in ms. Packing also takes `moveShare` of the time. */
-	packMs: 60_000,
 	/** Interval between checks for partitions to rewrite, in ms. Rewriting also takes `moveShare` of the time. */
 	reclaimMs: 15_000,
 	/** Days of inactivity after which rows of writers, device sessions, spill files and learned sensor state are deleted. */

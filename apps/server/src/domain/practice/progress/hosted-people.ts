@@ -208,7 +208,7 @@ function groupOf(
 		const isPracticePaused = room.practiceGrants.has(id) && practiceGrants.at(-1)?.until !== null;
 		return {
 			id,
-			// Simulated people, and guests who joined under version 1.2, have no such time.
+			// Simulated people and some guests have no such time.
 			joinedAt: room.joinedAt.get(id) ?? 0,
 			lastSessionAt: attended[0] && Date.parse(attended[0].session.from),
 			isPaused: paused.has(id) || isPracticePaused,

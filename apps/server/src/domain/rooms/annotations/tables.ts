@@ -21,9 +21,9 @@ export interface RoomAnnotationsTable {
 	data: ColumnType<unknown, string, string>;
 	created_at: Date;
 	audience: Generated<"room" | "hosts" | "author">;
-	/** For a note about a sensor in the lobby, the ids of the rooms that it reaches. Version 1.6 does not set it. */
+	/** For a note about a sensor in the lobby, the ids of the rooms that it reaches. If null, its author's present rooms decide. */
 	shared_in: readonly string[] | null;
-	/** Whether `annotation_sensors` lists the sensors that its author saw. False for an operator token, and in version 1.6. */
+	/** Whether `annotation_sensors` lists the sensors that its author saw. False for an operator token, and if that is not known. */
 	has_sensor_list: Generated<boolean>;
 	/** The deletion of its sensor, while that can be undone. */
 	removal_id: string | null;

@@ -1,12 +1,4 @@
-import {
-	type Grant,
-	isActive,
-	isIndivisible,
-	openGrant,
-	rangeOf,
-	type Sharing,
-	UNLIMITED,
-} from "../../../policy/grants.ts";
+import { type Grant, isActive, openGrant, rangeOf, type Sharing, UNLIMITED } from "../../../policy/grants.ts";
 import type { Terms } from "../../../policy/sharing.ts";
 import type { OwnerChange } from "../../sensor-index/owner-rows.ts";
 import type { Moment } from "./moment.ts";
@@ -120,7 +112,7 @@ export function interrupt(sharing: Sharing, until: number, now: Moment): Sharing
 /** Divides the closed grant that contains a server time into two, which together cover the same samples. */
 export function divideAt(sharing: Sharing, at: number, { offsetMs }: Moment): Sharing {
 	const divide = (grant: Grant): Grant[] => {
-		if (isIndivisible(grant)) return [grant];
+		if (grant.isUpload) return [grant];
 		if (grant.until === null || at >= grant.until || at <= (grant.from ?? -Infinity)) return [grant];
 		const { from, to } = rangeOf(grant, offsetMs);
 		const deviceAt = Math.min(Math.max(Math.floor(at - offsetMs), from), to + 1);

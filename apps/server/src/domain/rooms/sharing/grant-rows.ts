@@ -65,8 +65,7 @@ export const toSharing = (row: GrantRow): Sharing => ({
 	grants: row.grants,
 	...(row.stops && { stops: row.stops }),
 	isPaused: row.is_paused,
-	// Version 1.1 resumes without clearing the column.
-	isWithdrawn: row.is_withdrawn && row.is_paused,
+	isWithdrawn: row.is_withdrawn,
 	isHidden: row.is_hidden,
 	wasStopped: row.was_stopped,
 	isPermanent: row.added_at !== null,

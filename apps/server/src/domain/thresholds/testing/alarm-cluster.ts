@@ -111,7 +111,7 @@ export class AlarmCluster {
 			above: 100,
 			below: null,
 			margin: 2,
-			created_at: new Date(this.clock.now()),
+			limits_set_at: new Date(this.clock.now()),
 			by_mail: false,
 			mail_on_end: false,
 			webhook: "https://example.org/",

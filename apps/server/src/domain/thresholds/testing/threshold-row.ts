@@ -6,7 +6,7 @@ export const THRESHOLD_ROW = {
 	by_mail: true,
 	webhook: "https://example.org/",
 	quiet: null,
-	created_at: new Date(0),
+	limits_set_at: new Date(0),
 	muted_until: null,
 	raised_at: null,
 	pending: null,

@@ -46,7 +46,7 @@ export interface Section {
  * COPY, which can be read without the database and copied back into it.
  *
  * @param isPacked selects Zstandard, with the columns of packed rows and their value codes as differences. Otherwise the
- * section is gzipped, as release 1.1 expects.
+ * section has only arrays, and is gzipped.
  */
 export async function* packSection(
 	client: pg.ClientBase,

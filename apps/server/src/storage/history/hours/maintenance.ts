@@ -223,6 +223,6 @@ export function maintenanceShare(backlog: number): number {
  * Checks whether the stored data caused a failure, so that a retry would fail too.
  * Errors from the driver itself either have a code or report a lost connection.
  */
-export function isDataError(error: Error): boolean {
+function isDataError(error: Error): boolean {
 	return isDataRejection(error) || (!("code" in error) && !isConnectionLost(error));
 }

@@ -5,7 +5,7 @@ import { HISTORY } from "../history-limits.ts";
 import { timestamp } from "../read/chunk-query.ts";
 import { SERIES_COLUMNS, type StoredSeries } from "../read/stored-series.ts";
 import { setSeriesId } from "../write/copy-encoder.ts";
-import { chunksOfHour, findCrossing, type HourChunk, readWithin } from "./hour-chunks.ts";
+import { chunksOfHour, findCrossing, type HourChunk } from "./hour-chunks.ts";
 import { mergeChunks } from "./merge-chunks.ts";
 import { countReplaced } from "./replaced-samples.ts";
 import type { Rollup } from "./rollup.ts";
@@ -99,30 +99,6 @@ async function inTransaction(
 	for (const each of outcomes) await countReplaced(client, each.seriesId, hour, each.replaced);
 	await clearDirtyFlags(client, hour, expired, outcomes);
 	return expired.length + outcomes.length;
-}
-
-/**
- * Packs the rows of one merged hour of a series, and leaves its rollups as they are. It must be the first statement of
- * the caller's transaction.
- * @returns whether it has rewritten the rows
- */
-export async function packHour(client: pg.ClientBase, seriesId: number, hour: number): Promise<boolean> {
-	// Losing the commit in a crash is harmless, because the packer's next synchronous commit records its progress.
-	await client.query("set transaction isolation level repeatable read; set local synchronous_commit = off");
-	const ofHour = "series_id = $1 and hour = $2::timestamptz";
-	const key = [seriesId, timestamp(hour)];
-	const locked = await client.query(
-		`select from history_hours where ${ofHour} and not dirty and expired_at is null for update`,
-		key,
-	);
-	if (locked.rowCount === 0) return false;
-	const merged = await mergeChunks(await readWithin(client, seriesId, hour, hour + HOUR_MS));
-	if (merged === undefined) return false;
-	for (const row of merged.rows) setSeriesId(row, 0, seriesId);
-	await deleteChunks(client, hour, [seriesId]);
-	await storeChunks(client, merged.rows);
-	await client.query(`update history_hours set span_ms = $3 where ${ofHour}`, [...key, merged.spanMs]);
-	return true;
 }
 
 const idOf = ({ series_id }: HourRow): number => series_id;

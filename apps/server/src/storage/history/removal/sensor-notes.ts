@@ -14,7 +14,7 @@ export async function hideNotes(
 	);
 }
 
-/** Deletes the notes of expired removals. Those in a document of version 1.0 wait for the purge of their sensor, which edits it. */
+/** Deletes the notes of expired removals. Those that a document still contains wait for the purge of their sensor, which edits it. */
 export async function purgeNotes(client: pg.ClientBase, removalIds: readonly string[]): Promise<void> {
 	await client.query(
 		`delete from room_annotations a where removal_id = any($1::uuid[])

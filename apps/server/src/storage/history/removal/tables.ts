@@ -49,7 +49,7 @@ export interface SampleEditsTable {
 	by_ms: number | null;
 	factor: number | null;
 	value_offset: number | null;
-	/** False if the upgrade gate of 1.3 was closed. The samples then have no layer, and only their times identify them. */
+	/** If false, the samples have no layer, and only their times identify them. */
 	is_layered: Generated<boolean>;
 	/** Whether a shift has also reduced the clock offset that is stored with its samples. */
 	corrects_clock: Generated<boolean>;

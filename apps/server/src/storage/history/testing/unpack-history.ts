@@ -9,7 +9,7 @@ import { encodeNumericRow, setSeriesId, withPrecedence } from "../write/copy-enc
 /** Space for the samples of a merged row, without its headers. */
 const ARRAY_BYTES = HISTORY.mergedBytes - 110;
 
-/** Test fixture: rewrites the packed rows as arrays, the form in which releases up to 1.1 stored them. */
+/** Test fixture: rewrites the packed rows as arrays. */
 export async function unpackHistory(pool: pg.Pool): Promise<void> {
 	const client = await pool.connect();
 	try {

@@ -7,7 +7,7 @@ const MAX_STOPS = 200;
 export const hasOpenStop = (stops: readonly Stop[], cause?: Stop["cause"]): boolean =>
 	stops.some((stop) => stop.until === null && (cause === undefined || stop.cause === cause));
 
-/** Returns a sensor's stops. Earlier versions store no times, so a stop of theirs covers all times. */
+/** Returns a sensor's stops. If it is withdrawn or private without a recorded stop, that stop covers all times. */
 export function stopsOf({ isHidden, isWithdrawn, stops = [] }: Sharing): readonly Stop[] {
 	const withPause = isWithdrawn ? startStop(stops, "pause", null) : stops;
 	return isHidden ? startStop(withPause, "private", null) : withPause;

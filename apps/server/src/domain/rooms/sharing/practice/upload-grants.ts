@@ -42,7 +42,6 @@ export function withPractice(
 			: {
 					from: Math.min(from, earliestFrom),
 					until: Math.max(until, now.serverMs),
-					isGuess: true as const,
 				};
 	const audience = isStoppedDuring(before, possible) ? "none" : before.terms.history;
 	const grant: Grant = {
@@ -89,7 +88,6 @@ export function withUpload(grants: readonly Grant[], upload: Grant): Grant[] {
 	const all = [upload, ...grants.filter((grant) => overlaps(grant, times))];
 	const joint: Grant = {
 		...upload,
-		...(all.length > 1 && { isGuess: true }),
 		audience: all.some(({ audience }) => audience === "none") ? "none" : upload.audience,
 		from: Math.min(...all.map(({ from }) => from ?? 0)),
 		until: Math.max(...all.map(({ until }) => until!)),

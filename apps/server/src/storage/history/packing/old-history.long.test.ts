@@ -1,13 +1,10 @@
-import { spawn } from "node:child_process";
-import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { DAY_MS, HOUR_MS } from "@sensocto/protocol";
 import { systemClock } from "@sensocto/supervision";
-import { withSeed } from "@sensocto/testkit";
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { packHistoryMigration } from "../../../infrastructure/database/migrations/0752-pack-history.ts";
 import { silentLogger } from "../../../infrastructure/database/temporary-database.ts";
 import { BlobFiles } from "../../blobs/blob-files.ts";
 import { BlobStore } from "../../blobs/blob-store.ts";
@@ -18,7 +15,6 @@ import { HistoryReader } from "../read/history-reader.ts";
 import { reclaimSpace } from "../testing/reclaim-space.ts";
 import { RunningHistory } from "../testing/running-history.ts";
 import { unpackHistory } from "../testing/unpack-history.ts";
-import { HistoryPacker } from "./history-packer.ts";
 
 const TODAY = Math.floor(Date.now() / DAY_MS) * DAY_MS;
 /** The first day is in the default partition. */
@@ -60,6 +56,15 @@ const inView = () =>
 	one(`select md5(string_agg(concat_ws(' ', attribute_id, ts, value, payload), ',' order by attribute_id, ts))
 		from sensor_attribute_data`);
 
+const retention = { waveform: 0, scalar: 0, rollup: 0 };
+const merge = () =>
+	new HistoryMaintenance({ ...context(), logger: silentLogger, waiting: () => 0, retention }).runOnce();
+
+async function migrateAfter(packedUntil) {
+	await history.rows("update history_packing set packed_until = $1", [new Date(packedUntil)]);
+	await packHistoryMigration.up(history.temporary.database.kysely);
+}
+
 async function responses() {
 	const reader = new HistoryReader(history.temporary, obtain);
 	const all = [];
@@ -89,8 +94,7 @@ beforeAll(async () => {
 				series.append(start + Math.round(k * stepMs * 1_024) / 1_024, value(k));
 		await history.pool.drain();
 	}
-	const retention = { waveform: 0, scalar: 0, rollup: 0 };
-	await new HistoryMaintenance({ ...context(), logger: silentLogger, waiting: () => 0, retention }).runOnce();
+	await merge();
 	await unpackHistory(history.temporary.database.pool);
 	expect(await packedRows()).toBe(0);
 	await history.rows("vacuum full sensor_attribute_chunks");
@@ -102,63 +106,22 @@ afterAll(async () => {
 	rmSync(folder, { recursive: true });
 });
 
-it("loses no sample when it is killed, continues afterwards, and returns the space", async () => {
-	const { host, port, user, password, database, connectionString } = history.temporary.database.pool.options;
-	const script = `
-		import pg from "pg";
-		import { systemClock } from "@sensocto/supervision";
-		import { HistoryPacker } from "./history-packer.ts";
-		const pool = new pg.Pool(JSON.parse(process.env.POOL));
-		const options = { database: { get: () => ({ pool }) }, clock: systemClock, log: console };
-		await new HistoryPacker(options).run((step) => step().finally(() => console.log("hour")));
-		await pool.end();`;
-	await withSeed(async (rng) => {
-		for (let kill = 0; kill < 5; kill++) {
-			const child = spawn(process.execPath, ["--input-type=module", "--eval", script], {
-				cwd: import.meta.dirname,
-				env: {
-					...process.env,
-					POOL: JSON.stringify({ host, port, user, password, database, connectionString }),
-				},
-				stdio: ["ignore", "pipe", "inherit"],
-			});
-			const exited = once(child, "exit");
-			await Promise.race([once(child.stdout, "data"), exited]);
-			await sleep(rng.next() * 150);
-			child.kill("SIGKILL");
-			await exited;
-			expect(await inView()).toBe(expected.view);
-		}
-	});
-	expect(await packedRows()).toBeGreaterThan(0);
-	await new HistoryPacker(context()).run();
+it("leaves the days that were packed before the migration", async () => {
+	await migrateAfter(DAYS[2]);
+	expect(await one("select count(*)::int from history_hours where dirty")).toBe(12);
+	expect(await one("select count(*)::int from partition_rewrites")).toBe(2);
+});
+
+it("packs the arrays after the migration, with the same samples, and returns the space", async () => {
+	await migrateAfter(DAYS[0]);
+	await merge();
 	expect(
 		await one("select count(*)::int from sensor_attribute_chunks where j is null and samples is null"),
 	).toBe(0);
 	expect({ view: await inView(), responses: await responses() }).toEqual(expected);
+	await history.rows("update partition_rewrites set due_at = now()");
 	await reclaimSpace(history.temporary);
 	expect(await bytes()).toBeLessThan(arrayBytes * 0.7);
-	expect(await one("select packed_until::text from history_packing")).toBe("infinity");
-	expect(await new HistoryPacker(context()).run()).toBe(0);
-});
-
-it("packs the other hours if one is unreadable, reports it, and retries it", async () => {
-	await unpackHistory(history.temporary.database.pool);
-	await history.rows("delete from history_packing");
-	await history.rows(
-		`insert into sensor_attribute_chunks (series_id, t0, dt, v)
-		select series_id, $1, '{0,null}', '{1,2}' from sensor_attributes where attribute_id = 'ecg'`,
-		[new Date(DAYS[1] + 200_000)],
-	);
-	const unpackedHours = () =>
-		one(`select count(distinct (series_id, date_trunc('hour', t0)))::int from sensor_attribute_chunks
-			where j is null and samples is null`);
-	const packer = new HistoryPacker(context());
-	await expect(packer.run()).rejects.toThrow("Hours that could not be packed: 1.");
-	expect(await unpackedHours()).toBe(1);
-	await history.rows("delete from sensor_attribute_chunks where dt = '{0,null}'");
-	expect(await packer.run()).toBe(1);
-	expect([await unpackedHours(), await inView()]).toEqual([0, expected.view]);
 });
 
 it("moves packed days into files and back without a change", async () => {
