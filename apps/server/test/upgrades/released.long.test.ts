@@ -124,7 +124,11 @@ async function extendTokens(server: TestServer, release: string): Promise<void> 
 function recordedAnswers(release: string) {
 	return JSON.parse(
 		read(FIXTURES, release, "answers.json").replaceAll('"expires_at": "2036', '"expires_at": "3036'),
-		(key, value) => (key === "trends" && release === "bd038824" ? mainTrendOf(value) : value),
+		(key, value) => {
+			// A recipe no longer names the release whose rules it follows.
+			if (key === "rules") return undefined;
+			return key === "trends" && release === "bd038824" ? mainTrendOf(value) : value;
+		},
 	);
 }
 
