@@ -6,7 +6,6 @@ export { Flattener } from "./message/flatten.ts";
 export { BYTE_ESCAPE } from "./message/latin-1.ts";
 export { addFields, addPoint, MAX_LINE, type Point, parseLine } from "./message/line-protocol.ts";
 export { checkLines, PAYLOAD_LIMITS, tooLarge, unreadable } from "./message/payload-limits.ts";
-export { keyedSeriesOf, releasedSeriesOf, seriesChecksum, seriesOf } from "./message/point-secrets.ts";
 export { JsonReader, type Target } from "./message/read-json.ts";
 export {
 	BYPASSED,
@@ -25,11 +24,12 @@ export {
 export { isId, senderKeys } from "./message/record-labels.ts";
 export { findTime, findTimeAxis, readDate, timesIn } from "./message/record-time.ts";
 export { layoutOf } from "./message/row-layout.ts";
+export { keyedSeriesOf, seriesChecksum, seriesOf } from "./message/series-names.ts";
 export { factsOf, type StoredRecipe, withoutFacts } from "./message/stored-recipe.ts";
 export { readTable, type Table } from "./message/table-text.ts";
-export { withoutSecrets } from "./message/text-secrets.ts";
 export { type OffsetOf, placeTimes, timeZones } from "./message/time-zones.ts";
 export { type Vendor, vendorOf } from "./recipe/apply-vendor.ts";
+export { HIDDEN, shownText, withoutSecrets } from "./recipe/credentials.ts";
 export { isQuantity, unitInName } from "./recipe/name-units.ts";
 export { DATE_NAMES, isSecret, LABEL_NAMES, roleOf, SIGNAL_NAMES, TIME_NAMES } from "./recipe/names.ts";
 export { VENDORS } from "./recipe/vendors.ts";

@@ -1,6 +1,7 @@
 import { type JsonRecord, MINUTE_MS, type Phrase, phrase } from "@sensocto/protocol";
 import { isStatusName, isTimeText, isZoneLabel, isZoneText } from "../recipe/text-kinds.ts";
 import type { Scope } from "./flatten.ts";
+import type { SensorReadings } from "./readings.ts";
 import { mayName } from "./record-labels.ts";
 import { isLocal, readDate } from "./record-time.ts";
 
@@ -48,6 +49,11 @@ export function reportOtherTimes(
 		const field = position.child(key).name;
 		sensor.dropped(key, field, unusedTime(field, String(value).slice(0, QUOTED)));
 	}
+}
+
+/** Reports that a credential in a field or a tag was replaced. */
+export function reportHidden(name: string, sensor: SensorReadings): void {
+	if (!sensor.skips(name)) sensor.misfit(name, phrase`A password or key in "${name}" was replaced with "…".`);
 }
 
 const unusedTime = (field: string, text: string): Phrase =>

@@ -11,8 +11,7 @@ import { columnOf } from "../recipe/apply-column.ts";
 import { unitInName } from "../recipe/name-units.ts";
 import { typeNamed } from "../recipe/names.ts";
 import type { Flattener, Scope } from "./flatten.ts";
-import type { Point } from "./line-protocol.ts";
-import { storedFields } from "./point-secrets.ts";
+import { type Point, storedFields } from "./line-protocol.ts";
 import type { Readings, SensorReadings, Signal } from "./readings.ts";
 
 /** The attributes that state a unit, each with the fields that it applies to. */

@@ -15,12 +15,13 @@ import {
 } from "@sensocto/protocol";
 import type { Vendor } from "../recipe/apply-vendor.ts";
 import { isSkipped, isUnlisted } from "../recipe/apply-vendor.ts";
+import { withoutSecrets } from "../recipe/credentials.ts";
 import { isUnitText } from "../recipe/name-units.ts";
 import { isSecret, type Role, roleOf, typeNamed } from "../recipe/names.ts";
 import { inUnit } from "../recipe/other-units.ts";
 import { isMeasuredIn, type StatedUnit, unitAmong, unitsIn } from "../recipe/stated-units.ts";
 import { describeSignal, impliedUnit, isDigits, namesIntervals } from "./describe-signal.ts";
-import { reportDropped, reportOtherTimes } from "./dropped-fields.ts";
+import { reportDropped, reportHidden, reportOtherTimes } from "./dropped-fields.ts";
 import { hasField, isNumeric } from "./field-values.ts";
 import { isOffGlobe, withStatedUnits } from "./position-values.ts";
 import { type NamedQuantity, namedQuantity, withPlainName, withPlainValue } from "./quantity-names.ts";
@@ -179,6 +180,10 @@ export class Flattener {
 	field(key: string, value: unknown, outer: Scope): Signal | undefined {
 		const step = key === "value" && !outer.position.isTop ? "wrapper" : "key";
 		const position = outer.position.child(key, step);
+		if (isSecret(key, value)) {
+			outer.sensor.droppedSecret(position.name, { parent: outer.path, key });
+			return undefined;
+		}
 		this.#store({ ...outer, position }, value);
 		return position.signal;
 	}
@@ -407,8 +412,10 @@ export class Flattener {
 		else this.#store(scope, Array.isArray(value) ? { values: value, unit } : { unit, ...value });
 	}
 
-	#store(scope: Scope, value: unknown): void {
+	#store(scope: Scope, sent: unknown): void {
 		const { path, position, vendor, sensor, time, unit } = scope;
+		const value = typeof sent === "number" ? sent : withoutSecrets("", sent);
+		if (typeof sent !== "number" && value !== sent) reportHidden(position.name, sensor);
 		if (isUnlisted(vendor, position.name)) return this.#message.skip("unread", path, value);
 		position.signal ??= describeSignal(scope, value);
 		// A neighbour's unit may differ from row to row. The device's documented format takes precedence over it.

@@ -1,6 +1,8 @@
+import { shownText, withoutSecrets } from "../recipe/credentials.ts";
+import { reportHidden } from "./dropped-fields.ts";
 import type { Flattener, Scope } from "./flatten.ts";
-import { seriesOf, storedFields } from "./point-secrets.ts";
 import type { Signal } from "./readings.ts";
+import { seriesOf } from "./series-names.ts";
 
 /** One line of InfluxDB's line protocol. */
 export interface Point {
@@ -23,6 +25,18 @@ const BOOLEAN = /^(?:t|true|f|false)$/i;
 
 /** Returns whether a line of a file has data. The exports of InfluxDB 1 also contain the statement that creates the database. */
 export const isPointLine = (line: string): boolean => !/^(?:$|#|CREATE DATABASE )/.test(line);
+
+/** Returns the fields of a point that are read. Reports the tags that have a credential. */
+export function storedFields({ fields, tags }: Point, { sensor }: Scope): Point["fields"] {
+	for (const [key, value] of tags) if (shownText(key, value) !== value) reportHidden(key, sensor);
+	// Home Assistant also sends the digits of a text `NAME_str` as the number `NAME`.
+	const hidden = fields.filter(
+		([key, value]) => typeof value === "string" && withoutSecrets(key, value) !== value,
+	);
+	if (hidden.length === 0) return fields;
+	const keys = new Set(hidden.map(([key]) => key));
+	return fields.filter(([key]) => !keys.has(`${key}_str`));
+}
 
 /** Adds the fields of a point. Returns the signal of each field that has one. */
 export function addFields(

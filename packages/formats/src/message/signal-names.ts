@@ -75,3 +75,10 @@ function join(name: string, key: string): string {
 	if (name === "") return last;
 	return `${name}_${last}`.replace(/[^\p{L}\p{N}\p{M}%+-]+/gu, "_").slice(-LIMITS.nameLength);
 }
+
+/** Returns the FNV-1a hash of a text. Browsers have no synchronous hash function. */
+export function checksumOf(text: string): string {
+	let sum = 0x811c9dc5;
+	for (let at = 0; at < text.length; at++) sum = Math.imul(sum ^ text.charCodeAt(at), 0x01000193);
+	return (sum >>> 0).toString(16);
+}

@@ -1,5 +1,6 @@
 import { findAttributeType } from "@sensocto/protocol";
 import { cached } from "./cached.ts";
+import { isSecret } from "./credentials.ts";
 
 // The names that give a column or field a role. Files and messages have separate lists for a role if a release has
 // stored a name as a signal in one of them. Adding such a name to the other list would remove that signal.
@@ -40,11 +41,6 @@ const ROLES = new Map(
 );
 
 const IDENTIFIER = /(?:[_-]ids?|[a-z]I[dD]s?|[Uu]uid|[Ee]ui|EUI)$/;
-const SECRET = /(?:pass(?:key|word|wd|phrase)|secret|(?:api|app|access|private|write|auth)key)$/;
-/** These names are also used for readings, so only text counts as a secret. */
-const SECRET_TEXT = /^(?:pass|pwd|psk|auth|authorization|credentials?)$|token$/;
-/** Plain names under which every text is a credential. */
-export const CREDENTIAL_NAME = /(?:pass(?:key|word|wd|phrase)|apikey|accesstoken)$/;
 
 /** Labels of personal data, which is never stored. */
 export const PERSONAL_LABEL =
@@ -166,14 +162,10 @@ export const SIGNAL_NAMES: readonly string[] = words(
 /** Returns the attribute type that a name implies. */
 export const typeNamed = cached(findAttributeType);
 
-const nameOf = cached((key): { plain: string; role: Role | undefined; isSecretText: boolean } => {
+const nameOf = cached((key): { plain: string; role: Role | undefined; mayBeSecret: boolean } => {
 	const plain = key.toLowerCase().replace(/[-_@ ]/g, "");
-	const role = SECRET.test(plain)
-		? "secret"
-		: (ROLES.get(plain) ?? (IDENTIFIER.test(key) ? "envelope" : undefined));
-	// Home Assistant appends `_str` to the name of a text.
-	const isCredentialText = plain.endsWith("str") && CREDENTIAL_NAME.test(plain.slice(0, -"str".length));
-	return { plain, role, isSecretText: isCredentialText || SECRET_TEXT.test(plain) };
+	const role = ROLES.get(plain) ?? (IDENTIFIER.test(key) ? "envelope" : undefined);
+	return { plain, role, mayBeSecret: isSecret(key, "") };
 });
 
 /** Returns a field name in lower case and without separators, so that `Device_ID` equals `deviceId`. */
@@ -181,9 +173,8 @@ export const plainName = (key: string): string => nameOf(key).plain;
 
 /** Returns the role of a field, or undefined for an ordinary one. */
 export function roleOf(key: string, value: unknown): Role | undefined {
-	const { isSecretText, role } = nameOf(key);
-	return isSecretText && typeof value === "string" ? "secret" : role;
+	const { mayBeSecret, role } = nameOf(key);
+	return mayBeSecret && isSecret(key, value) ? "secret" : role;
 }
 
-/** Whether a field holds a credential, which must be neither stored nor shown. */
-export const isSecret = (key: string, value: unknown): boolean => roleOf(key, value) === "secret";
+export { isSecret };

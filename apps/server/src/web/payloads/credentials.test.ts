@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { DryRun } from "./dry-run.ts";
 import { TestDevice } from "./testing/test-device.ts";
 
 const KEY = "9c1d4e7b8a550d6e4711";
@@ -85,3 +86,52 @@ it.each(["token", "password_str", "api_key_str"])(
 		expect(device.misfits).toEqual([`"${name}" is not stored, because it may hold a password or key.`]);
 	},
 );
+
+describe("a credential on any transport", () => {
+	const carriers: Record<string, (name: string, value: unknown, device: TestDevice) => Promise<void>> = {
+		object: (name, value, device) => device.send("/s", { [name]: value }),
+		record: (name, value, device) => device.send("/s", [{ name, value }]),
+		topic: (name, value, device) => device.send(`sensocto/s/${name}`, JSON.stringify(value)),
+		measurement: (name, payload, device) =>
+			device.send("/s", [{ attribute_id: name, payload, timestamp: 1_800_000_000_000 }]),
+		line: (name, value, device) =>
+			device.send(
+				"/write",
+				`s ${name}=${JSON.stringify(typeof value === "object" ? JSON.stringify(value) : value)}`,
+			),
+	};
+
+	async function storedBy(name: string, value: unknown): Promise<string[]> {
+		const channel = new DryRun([], { assign: ({ samples }) => samples });
+		channel.take({ event: "data", payload: { data: { [name]: value } } }, 0, "stream");
+		const stored = [JSON.stringify([...channel.samples.values()])];
+		for (const send of Object.values(carriers)) {
+			const device = new TestDevice();
+			await send(name, value, device);
+			stored.push(JSON.stringify(device.signals));
+		}
+		return stored;
+	}
+
+	it.each([
+		["password", "a4711"],
+		["wifi_password", 4711],
+		["wifi_psk", "a4711"],
+		["token_str", "a4711"],
+		["stream", "rtsp://admin:a4711@camera/1"],
+		["upload", `https://a.example/?api_key=${KEY}`],
+		["settings", { mqtt: { host: "a", password: "a4711" } }],
+		["links", ["https://a.example/", "rtsp://admin:a4711@camera/1"]],
+	])("is hidden in %s", async (name, value) => {
+		for (const stored of await storedBy(name, value)) expect(stored).not.toContain("4711");
+	});
+
+	it.each([
+		["failed_password", 4711],
+		["token", 4711],
+		["pass", "passed"],
+		["auth", "expired"],
+	])("is not suspected in %s: %s", async (name, value) => {
+		for (const stored of await storedBy(name, value)) expect(stored).toContain(value);
+	});
+});

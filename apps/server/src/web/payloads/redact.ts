@@ -1,8 +1,6 @@
-import { isSecret, withoutSecrets } from "@sensocto/formats/messages";
+import { HIDDEN, isSecret, shownText } from "@sensocto/formats/messages";
 import { isRecord } from "@sensocto/protocol";
 import { parseDocument } from "./parse-text.ts";
-
-const HIDDEN = "…";
 
 /** Longest text that is shown, in UTF-16 units. */
 const MAX_SHOWN = 16_384;
@@ -16,9 +14,7 @@ export function redact(text: string): string {
 	return (shown.length > MAX_SHOWN ? shown.slice(0, MAX_SHOWN) + HIDDEN : shown).toWellFormed();
 }
 
-/** Home Assistant appends `_str` to the name of a text. */
-const isSecretName = (value: unknown): boolean =>
-	typeof value === "string" && isSecret(value.replace(/_str$/, ""), "");
+const isSecretName = (value: unknown): boolean => typeof value === "string" && isSecret(value, "");
 
 function mentionsSecret(text: string): boolean {
 	return (
@@ -28,7 +24,7 @@ function mentionsSecret(text: string): boolean {
 }
 
 /** The extent of a secret in unparsed text is unknown, so all of the text is hidden. */
-const redactText = (text: string): string => (mentionsSecret(text) ? HIDDEN : withoutSecrets(text));
+const redactText = (text: string): string => (mentionsSecret(text) ? HIDDEN : shownText("", text));
 
 function redactValue(value: unknown): unknown {
 	if (typeof value === "string") return redactText(value);

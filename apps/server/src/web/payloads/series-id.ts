@@ -1,16 +1,15 @@
 import { hash } from "node:crypto";
 import {
-	isSecret,
 	keyedSeriesOf,
 	type Point,
 	type Readings,
-	releasedSeriesOf,
 	type SensorReadings,
 	type SetupOf,
 	seriesChecksum,
 	seriesOf,
 } from "@sensocto/formats/messages";
 import { LIMITS } from "@sensocto/protocol";
+import { earlierSeriesId } from "../../infrastructure/upgrades/earlier-series-id.ts";
 import { sensorInOtherUnit } from "./entity-sensor.ts";
 
 /** Length to which the id of a series is shortened, in bytes. It leaves room for a hash and for a user's suffix. */
@@ -44,14 +43,12 @@ export function seriesSensor(point: Point, message: Readings): SensorReadings {
 function seriesId(point: Point, setupOf: SetupOf): string {
 	const whole = seriesOf(point).join("/");
 	const id = fits(whole) ? whole : shortened(whole, whole);
-	const plain = releasedSeriesOf(point).join("/");
-	const masked = maskedAs16(plain);
-	const released = masked === plain && fits(plain) ? plain : shortened(masked, plain);
-	if (released === id || !setupOf(id).isNew) return id;
+	if (!setupOf(id).isNew) return id;
 	const isEarlier = (each: string): boolean =>
 		!setupOf(each).isNew && setupOf(each).recipe.series === undefined;
+	const { masked, plain } = earlierSeriesId(point);
 	if (fits(plain) && isEarlier(plain)) return plain;
-	return isEarlier(released) ? released : id;
+	return isEarlier(shortened(masked, plain)) ? shortened(masked, plain) : id;
 }
 
 const fits = (id: string): boolean => Buffer.byteLength(id) <= LIMITS.idBytes;
@@ -59,19 +56,4 @@ const fits = (id: string): boolean => Buffer.byteLength(id) <= LIMITS.idBytes;
 function shortened(shown: string, id: string): string {
 	const { read } = new TextEncoder().encodeInto(shown, new Uint8Array(SHORT_ID_BYTES));
 	return `${shown.slice(0, read)}-${hash("sha256", id).slice(0, 16)}`;
-}
-
-/** Masks an id exactly as version 1.6 did. It only serves to find that release's sensors, and must not change. */
-function maskedAs16(id: string): string {
-	if (!/[=:]/.test(id)) return id;
-	const hide = (whole: string, parameter?: string, name = "", member = "", key = ""): string => {
-		const prefix = parameter ?? member;
-		const value = whole.slice(prefix.length);
-		const isGenerated = value.length >= 16 && /\d[A-Za-z]|[A-Z]{2}/.test(value.replace(/%[\dA-F]{2}/gi, " "));
-		const isKey = /^(?:jwt|authsig)$/i.test(name) || (isGenerated && /^(?:key|sig)$|signature$/i.test(name));
-		return isKey || isSecret((name || key).replace(/_str$/, ""), "") ? `${prefix}…` : whole;
-	};
-	return id
-		.replace(/(:\/\/[^\s/:@]*:)[^\s/@]+(?=@)/g, "$1…")
-		.replace(/([?&#]([\w-]{1,40})=)[^?&#\s"']+|(["']([\w-]{1,40})["']: ?["'])[^"'?]+/g, hide);
 }

@@ -1,3 +1,4 @@
+import { withoutSecrets } from "@sensocto/formats/messages";
 import {
 	describeRefused,
 	type ErrorCode,
@@ -96,7 +97,7 @@ export class PendingFrame {
 		interrupted?: ReadonlySet<string>,
 	): Generator<void, SampleRefusal | null> {
 		for (const [index, value] of this.#values.entries()) {
-			const measurement = this.#validate(value, index);
+			const measurement = this.#validate(value, index, store);
 			if (this.#options.isLarge && typeof measurement?.payload !== "number") yield;
 		}
 		const reader = new FrameReader(
@@ -131,7 +132,7 @@ export class PendingFrame {
 		return parts;
 	}
 
-	#validate(value: unknown, index: number): Measurement | undefined {
+	#validate(value: unknown, index: number, store: AttributeStore): Measurement | undefined {
 		const read = readMeasurement(value);
 		const measurement = isProblem(read) ? this.#validateNamed(value, index) : read;
 		if (measurement === undefined) return undefined;
@@ -141,7 +142,10 @@ export class PendingFrame {
 			measurement.timestamp = readExactTimestamp(timestamp)!;
 			this.rounds ||= isFractionalSeconds(timestamp);
 		}
-		this.#measurements.push(measurement);
+		// The values of all transports pass here, except plain numbers for existing attributes.
+		const { attribute_id: id, payload } = measurement;
+		const shown = typeof payload === "number" && store.get(id) ? payload : withoutSecrets(id, payload);
+		this.#measurements.push(Object.is(shown, payload) ? measurement : { ...measurement, payload: shown });
 		this.#positions.push(index);
 		return measurement;
 	}
