@@ -72,7 +72,7 @@ export interface EphemeralRoom {
 /** A member of a room on its home server. */
 export interface ProjectedMember {
 	readonly role: RoomRole;
-	/** Milliseconds since 1970. Null for a guest who joined before version 1.3. */
+	/** Milliseconds since 1970. Null if the home server has not recorded it. */
 	readonly joined_at: number | null;
 }
 

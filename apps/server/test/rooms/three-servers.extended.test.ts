@@ -4,10 +4,10 @@ import { SensoctoSocket } from "@sensocto/client";
 import { CLI_PROGRAM, launchProcess, waitUntil } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { LoopbackNetwork, networkProblem } from "../../src/storage/iroh/testing/loopback-network.ts";
-import { hasCommit, installRelease } from "../harness/previous-release.ts";
+import { hasCommit, installRelease, PREVIOUS_RELEASE } from "../harness/previous-release.ts";
 import { RoomCopy } from "../harness/shared-room.ts";
 
-const RELEASE_1_1 = "6d3b48de";
+const RELEASE_1_2 = "9881cf1c";
 const problem = networkProblem();
 
 let network: LoopbackNetwork;
@@ -83,14 +83,21 @@ describe.skipIf(problem !== undefined)(
 		});
 
 		// The release has other dependencies, so the test installs them.
-		const withRelease = { skip: !hasCommit(RELEASE_1_1), timeout: 300_000 };
+		const withRelease = { skip: !hasCommit(RELEASE_1_2), timeout: 300_000 };
 
-		it("serves a peer of version 1.1 through the home server", withRelease, async () => {
-			const { cli } = await installRelease(RELEASE_1_1);
-			await bob.note("for 1.1");
-			const old = await peer([link, "--note", "from 1.1"], cli);
-			expect([(await old.exited).code, old.output]).toEqual([0, expect.stringContaining("for 1.1")]);
-			await has(cy, "from 1.1");
+		it("synchronises with a peer of the previous release", withRelease, async () => {
+			const { cli } = await installRelease(PREVIOUS_RELEASE);
+			await bob.note("for the old peer");
+			const old = await peer([link, "--note", "from the old peer"], cli);
+			expect([(await old.exited).code, old.output]).toEqual([0, expect.stringContaining("for the old peer")]);
+			await has(cy, "from the old peer");
+		});
+
+		it("refuses a peer of version 1.2, and logs the reason", withRelease, async () => {
+			const { cli } = await installRelease(RELEASE_1_2);
+			const old = await peer([await home.link()], cli);
+			await home.rig.server.process.waitForOutput(/refused a peer whose protocol is too old/);
+			expect(old.output).not.toContain("for the old peer");
 		});
 
 		it("continues without its home server, also after restarts, and merges when it returns", async () => {

@@ -203,7 +203,7 @@ export class DocumentPeers implements HeldTicket, TopicListener {
 		const wasListed = new Set(before?.peers.map(({ node_id }) => node_id));
 		for (const peer of this.#topic.peers)
 			if (peer !== from && (wasListed.has(peer) || this.#mayKnowList(peer))) this.#sendList(peer);
-		this.#leader.dial(list.home_addrs ?? []);
+		this.#leader.dial(list.home_addrs);
 		this.#evaluate();
 		// The home server's response shows whether it has revoked the ticket, or only has a full list.
 		if (wasListed.has(this.#ownId) && !this.isListed) this.#leader.present();

@@ -34,8 +34,8 @@ const fieldsSchema = z.object({
 	peers: z.array(z.object({ node_id, addrs, rights, expires_at })).max(MAX_LISTED_PEERS),
 	/** The {@link rootDigest} of each retained epoch, and of the current projection. */
 	roots: z.array(z.string()),
-	/** The home server's present addresses. Version 1.2 omits them. */
-	home_addrs: addrs.optional(),
+	/** The home server's present addresses. */
+	home_addrs: addrs,
 });
 
 type Fields = z.infer<typeof fieldsSchema>;

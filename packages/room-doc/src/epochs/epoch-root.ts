@@ -14,7 +14,7 @@ export interface EpochStart {
 	readonly base: readonly string[];
 	/** Number of each actor's changes that the state includes. */
 	readonly seen: Readonly<Record<string, number>>;
-	/** The {@link shortHash} of the previous epoch's root. Version 1.2 writes neither this field nor the following ones. */
+	/** The {@link shortHash} of the previous epoch's root. A stored root may lack this field and the following ones. */
 	readonly parent?: number | undefined;
 	/** The entries that were deleted in earlier epochs, oldest first. */
 	readonly tombstones?: readonly string[] | undefined;

@@ -24,7 +24,6 @@ export function tombstonesIn(change: Uint8Array): string[] {
 
 /** Whether an epoch starts with the tombstones of all deletions since the start of an earlier one. */
 export function keepsDeletionsSince({ tombstones }: EpochStart, earlier: EpochStart): boolean {
-	// Version 1.2 writes no tombstones.
 	if (tombstones === undefined || (earlier.epoch > 0 && earlier.tombstones === undefined)) return false;
 	if (tombstones.length < MAX_TOMBSTONES) return true;
 	const known = new Set(earlier.tombstones);

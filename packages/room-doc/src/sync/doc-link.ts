@@ -13,7 +13,7 @@ import {
 	type Frame,
 	MAX_FRAME_BYTES,
 } from "./frame.ts";
-import { NO_PROJECTION, type Projection, readProjection } from "./projection.ts";
+import { type Projection, readProjection } from "./projection.ts";
 
 /**
  * The remote peer's access level. `read` may publish only ephemeral values, `write` may also change the document, and
@@ -31,7 +31,7 @@ export type MayShow = (kind: string, id: string) => boolean;
 export type IsAuthorisedRoot = (root: Uint8Array) => boolean;
 
 /** The reason why a frame was rejected. */
-export type Refusal = "too_large" | "unreadable";
+export type Refusal = "too_large" | "too_old" | "unreadable";
 
 /**
  * A synchronisation problem with a peer, from which this copy cannot recover through that peer:
@@ -39,9 +39,10 @@ export type Refusal = "too_large" | "unreadable";
  * - `fork`: the peer has a different document with the same epoch. They never merge.
  * - `ahead`: the peer is in a later epoch, but is not allowed to start epochs.
  * - `left_behind`: the peer no longer has the epochs that follow this one.
+ * - `too_old`: the peer speaks a protocol without projections, and must be upgraded.
  */
 export interface SyncProblem {
-	readonly kind: "fork" | "ahead" | "left_behind";
+	readonly kind: "fork" | "ahead" | "left_behind" | "too_old";
 	readonly epoch: number;
 }
 
@@ -133,7 +134,7 @@ export class DocLink {
 	#isOpen = true;
 	#peerSaved: readonly string[] = [];
 	#peerHeads: readonly string[] = [];
-	/** The version of the peer's projection, as far as it is known. Undefined if the peer supports none. */
+	/** The version of the peer's projection, as far as it is known. Undefined until it has sent its heads. */
 	#peerProjection: string | undefined;
 	#session = 0;
 	#sync: SyncState;
@@ -187,6 +188,7 @@ export class DocLink {
 		const frame = bytes.length <= MAX_FRAME_BYTES ? decodeFrame(bytes) : undefined;
 		try {
 			if (frame === undefined) throw new Unreadable();
+			if (frame.kind === "heads" && frame.parts.length === 1) return this.#refuseAsTooOld(frame);
 			this.#take(frame);
 			return undefined;
 		} catch (error) {
@@ -252,10 +254,16 @@ export class DocLink {
 		this.#sendFrame("projection", [new TextEncoder().encode(text)]);
 	}
 
+	#refuseAsTooOld({ epoch }: Frame): Refusal {
+		this.close();
+		this.#host.report({ kind: "too_old", epoch });
+		return "too_old";
+	}
+
 	#take(frame: Frame): void {
 		const { doc } = this.#host;
 		// The projection belongs to no epoch.
-		if (frame.kind === "heads") this.#compareProjections(frame.parts[1]);
+		if (frame.kind === "heads") this.#compareProjections(frame);
 		if (frame.kind === "ephemeral") this.#takeEphemeral(frame);
 		else if (frame.kind === "projection") this.#takeProjection(frame);
 		else if (frame.kind === "root") this.#takeRoot(frame);
@@ -358,10 +366,8 @@ export class DocLink {
 		this.#sendSync();
 	}
 
-	#compareProjections(version: Uint8Array | undefined): void {
-		this.#peerProjection = version && String(read(() => decodeJson(version)));
-		// A leader of version 1.2 would never update the projection.
-		if (version === undefined && this.access === "lead") this.#host.project(NO_PROJECTION, this);
+	#compareProjections({ parts }: Frame): void {
+		this.#peerProjection = String(read(() => decodeJson(parts[1]!)));
 		this.sendProjection();
 	}
 

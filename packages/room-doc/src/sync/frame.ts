@@ -20,13 +20,13 @@ const HEAD_BYTES = 10;
 /**
  * A message between peers:
  *
- * - `heads`: the hashes of the document's heads, and the version of the sender's projection. Version 1.2 omits the latter.
+ * - `heads`: the hashes of the document's heads, and the version of the sender's projection.
  * - `changes`: changes, parents first.
  * - `sync`: a 32-bit session number and a message of Automerge's sync protocol. Its changes are sent before it.
  * - `root`: the epoch's first change, and the 32-bit number of the oldest epoch whose root the sender still has.
  * - `saved`: the heads up to which the sender has stored everything.
  * - `ephemeral`: an ephemeral message as JSON.
- * - `projection`: the leader's projection as JSON. Only peers that announce a version of it accept this kind.
+ * - `projection`: the leader's projection as JSON.
  */
 export interface Frame {
 	readonly kind: (typeof KINDS)[number];

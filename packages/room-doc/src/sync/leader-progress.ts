@@ -8,9 +8,9 @@ export interface LeaderRecord {
 	readonly hasOwnEdits: boolean;
 	/** The leader's projection as JSON. */
 	readonly projection?: string;
-	/** Digests of the ids of the leader's room and of its present and former members. Version 1.3 stores none. */
+	/** Digests of the ids of the leader's room and of its present and former members. */
 	readonly origins?: readonly string[];
-	/** Tombstones of the entries that the copy deletes again if they come back. Version 1.3 stores none. */
+	/** Tombstones of the entries that the copy deletes again if they come back. */
 	readonly deletions?: readonly string[];
 }
 

@@ -15,7 +15,7 @@ function room() {
 	return { copy, home, network, other };
 }
 
-/** Returns the heads frame of a document, as version 1.2 sends it or with a version of the projection. */
+/** Returns the heads frame of a document, with or without the version of its projection. */
 function headsOf(doc: RoomDoc, version?: string): Uint8Array {
 	const root = Number.parseInt(doc.heads[0]!.slice(0, 8), 16);
 	const parts = [doc.heads, ...(version === undefined ? [] : [version])].map(encodeJson);
@@ -57,14 +57,19 @@ it("cannot be forged by a peer, neither as a projection nor as content", () => {
 	expect([home.doc.state.room, copy.doc.state.room]).toEqual([sampleRoom, sampleRoom]);
 });
 
-it("is not sent to a peer of version 1.2, and is dropped when the leader has that version", () => {
-	const { copy, home } = room();
+it.each(["read", "write", "lead"] as const)("is required of a peer with the access %s", (access) => {
+	const problems: string[] = [];
+	const doc = new RoomDoc({
+		session: "a".repeat(32),
+		now: () => 0,
+		report: ({ kind }) => problems.push(kind),
+	});
 	const kinds: (string | undefined)[] = [];
-	home.doc.connect((frame) => kinds.push(decodeFrame(frame)?.kind)).receive(headsOf(copy.doc));
-	home.doc.project({ ...sampleRoom, name: "Band" });
+	const link = doc.connect((frame) => kinds.push(decodeFrame(frame)?.kind), access);
+	expect([link.receive(headsOf(doc)), problems]).toEqual(["too_old", ["too_old"]]);
+	doc.project(sampleRoom);
+	doc.beat();
 	expect(kinds).toEqual(["heads"]);
-	copy.doc.connect(() => {}, "lead").receive(headsOf(home.doc));
-	expect(copy.doc.state).not.toHaveProperty("room");
 });
 
 it("is ignored if it is not a room", () => {

@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { existsSync, readFileSync, renameSync } from "node:fs";
 import path from "node:path";
-import { type LeaderRecord, RoomDoc } from "@sensocto/room-doc";
+import { type LeaderRecord, RoomDoc, type SyncProblem } from "@sensocto/room-doc";
 import { coalesce } from "../../infrastructure/coalesce.ts";
 import { spillFiles } from "../../storage/history/spill/spill-files.ts";
 import type { PeerFolders } from "./peer-folder.ts";
@@ -54,7 +54,12 @@ export class PeerDocument {
 	}
 
 	#open(isReadOnly: boolean): RoomDoc {
-		const options = { session: randomBytes(16).toString("hex"), now: Date.now, isReadOnly: () => isReadOnly };
+		const options = {
+			session: randomBytes(16).toString("hex"),
+			now: Date.now,
+			isReadOnly: () => isReadOnly,
+			report,
+		};
 		try {
 			const snapshot = existsSync(this.#file) ? readFileSync(this.#file) : undefined;
 			return new RoomDoc({ ...options, saved: { snapshot }, leaderRecord: this.#readRecord() });
@@ -104,4 +109,9 @@ export class PeerDocument {
 		if (replacements === this.#replacements) doc.announceSaved(heads);
 		return true;
 	}
+}
+
+function report({ kind }: SyncProblem): void {
+	if (kind === "too_old")
+		console.error("A node of the room was refused, because its protocol is too old. Upgrade Sensocto there.");
 }

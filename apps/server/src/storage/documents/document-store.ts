@@ -32,7 +32,7 @@ export interface StoredDocument {
 	readonly ticket: RoomTicket | undefined;
 	/** The newest peer list that the leader has signed, if this server has received one. */
 	readonly peerList: string | undefined;
-	/** Undefined if this server is the leader, or has not reached it since version 1.2. */
+	/** Undefined if this server is the leader, or has stored no record of it. */
 	readonly leaderRecord: LeaderRecord | undefined;
 	readonly saved: SavedDoc & { readonly changes: readonly DocChange[] };
 	/** Whether the snapshot can contain annotations about sensors. */

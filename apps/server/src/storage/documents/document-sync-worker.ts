@@ -29,6 +29,9 @@ import type { RoomTables } from "./room-tables.ts";
 import { SharedPresence } from "./shared-presence.ts";
 import { TableMirror } from "./table-mirror.ts";
 
+const CONFLICTING = "a peer's document conflicts with the local copy";
+const TOO_OLD = "refused a peer whose protocol is too old; upgrade Sensocto there";
+
 /**
  * Interval for sending peers the document's heads (the hashes of its latest changes), in ms. This lets peers recover
  * from lost messages.
@@ -207,7 +210,7 @@ export class DocumentSyncWorker implements Worker {
 				saved: content,
 				leaderRecord,
 				isReadOnly: () => this.#ticket?.rights === "read",
-				report: (problem) => this.#conflict(problem, "a peer's document conflicts with the local copy"),
+				report: (problem) => this.#conflict(problem, problem.kind === "too_old" ? TOO_OLD : CONFLICTING),
 			});
 		try {
 			this.#doc = make(saved);

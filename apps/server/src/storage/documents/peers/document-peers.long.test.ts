@@ -182,7 +182,7 @@ describe("a peer", () => {
 		expect([listOf(b), b.version]).toEqual([list, version]);
 	});
 
-	it("that announces no addresses, like version 1.1, is not listed and works through the home server", async () => {
+	it("that announces no addresses is not listed and works through the home server", async () => {
 		const { clock, room, servers } = await start(["write", "write"]);
 		const [home, b] = servers;
 		room.partition();
@@ -218,7 +218,12 @@ describe("a revocation", () => {
 		// A modified program keeps presenting its last list.
 		await revoked.kill();
 		revoked.rows.peerList = signPeerList(
-			{ ...home.rows.roster!, issued_at: clock.now() - 60_000, peers: [c, revoked].map(entryOf) },
+			{
+				home_addrs: [],
+				...home.rows.roster!,
+				issued_at: clock.now() - 60_000,
+				peers: [c, revoked].map(entryOf),
+			},
 			home.identity,
 		).text;
 		await revoked.start();

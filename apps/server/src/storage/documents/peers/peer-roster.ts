@@ -18,10 +18,7 @@ const RENEW_MS = HOUR_MS;
 const MAX_LISTS_PER_BEAT = 5;
 
 /** The fields of a peer's ticket that decide whether it is listed. */
-export interface TicketFields extends Pick<RoomTicket, "expires_at" | "rights" | "signature"> {
-	/** Absent in the rosters of version 1.3, until the peer connects again. */
-	readonly created_at?: number;
-}
+export type TicketFields = Pick<RoomTicket, "created_at" | "expires_at" | "rights" | "signature">;
 
 /** A listed peer with the fields that only the home server knows. */
 interface AdmittedPeer extends ListedPeer, TicketFields {
@@ -52,7 +49,7 @@ export interface PeerRosterContext {
 /**
  * Maintains the peer list of one room on its home server.
  *
- * 1. A peer is listed once it has presented a valid ticket and announced its addresses. Version 1.1 announces none.
+ * 1. A peer is listed once it has presented a valid ticket and announced its addresses.
  * 2. It stays listed while it is disconnected, and across restarts of this server, until its ticket ends or it has been
  *    absent for the lifetime of a list.
  * 3. The roster is in memory only while peers are connected, because another node of a cluster may serve them next.

@@ -60,7 +60,7 @@ export async function shareDocument(
 		clock: systemClock,
 		isUp: () => true,
 		mayList: () => true,
-		sign: (content: StoredRoster) => signPeerList(content, leader.identity),
+		sign: (content: StoredRoster) => signPeerList({ ...content, home_addrs: [] }, leader.identity),
 		load: async () => null,
 		save: () => {},
 	};

@@ -267,7 +267,7 @@ export class DocumentRights implements Worker {
 		return ticket !== undefined && this.isValid(ticket) ? ticket : undefined;
 	}
 
-	#reachesSamples({ created_at = 0, expires_at, rights, signature }: TicketFields): boolean {
+	#reachesSamples({ created_at, expires_at, rights, signature }: TicketFields): boolean {
 		const { admitsGuests, issuers } = this.#context;
 		const hasIssuer = issuers.hasIssuer({ signature });
 		return reachesSamples({ hasIssuer, lifetimeS: expires_at - created_at, rights }, admitsGuests);
