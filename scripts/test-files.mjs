@@ -15,6 +15,7 @@ const LONG_CORE = [
 	"apps/server/test/history/ledger-simulation.long.test.ts",
 	"apps/server/test/sessions/practice-outbox.long.test.ts",
 	"apps/server/test/upgrades/device-stories.long.test.ts",
+	"apps/server/test/upgrades/manual-names.long.test.ts",
 	"apps/server/test/upgrades/released.long.test.ts",
 ];
 
