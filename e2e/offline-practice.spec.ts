@@ -171,28 +171,6 @@ test("a connected phone with a wrong clock streams to its sensor of the practice
 	await expect(button(phone, "Withdraw my data")).toHaveCount(0);
 });
 
-test("a practice counts once if the server ignores the ID of its announcement, as version 1.3 does", async ({
-	browser,
-	platform,
-}) => {
-	const phone = await newPhone(browser, platform);
-	await phone.context().route("**/api/practice", (route) => {
-		const { id: _, ...postData } = route.request().postDataJSON();
-		return route.continue({ postData });
-	});
-	await signInAsGuest(phone, "Bo");
-	const removed = phone.waitForResponse((response) => response.request().method() === "DELETE");
-	await button(phone, "Pulse").click();
-	await phone.getByTestId("start-practice").click();
-	// Unlike the person's list, the room's list includes sessions that have ended before their first sample.
-	const listUrl = (await removed).url().replace(/\/[^/]+$/, "");
-	await expect(phone.getByTestId("own-pulse")).toContainText(/7\d/);
-	await phone.getByTestId("leave-meeting").click();
-	await expect(phone).toHaveURL(/\/reports\//);
-	const { sessions } = await (await phone.request.get(listUrl)).json();
-	expect(sessions).toMatchObject([{ id: phone.url().split("/").at(-1) }]);
-});
-
 test("a refused practice stays until it is discarded, is hidden from the next person, and goes with a sign-out", async ({
 	browser,
 	platform,

@@ -257,14 +257,9 @@ test("a host sets a plan in four actions, which a participant follows, changes a
 	await phone.getByTestId("leave-meeting").click();
 	for (const days of [2, 1])
 		await practised(phone, platform, days, (start) => breathingPerson(start, 14, ["rr"]));
-	// Version 1.3 stored these choices in the browser.
-	await phone.evaluate(() => {
-		localStorage.setItem("sensocto:sense:practice:minutes", "5");
-		localStorage.setItem("sensocto:sense:practice:rate", "4.5");
-	});
 	await phone.goto("/");
 	const summary = phone.getByTestId("practice-plan");
-	await expect(summary).toHaveText("5 minutes at 4.5 breaths per minute");
+	await expect(summary).toHaveText(/^10 minutes /);
 	await expect(phone.getByTestId("my-week")).toHaveText("2 of 7 days");
 
 	await page.goto("/");

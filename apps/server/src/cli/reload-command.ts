@@ -23,7 +23,7 @@ async function reload(dataDir: string): Promise<number> {
 	const result = await requestReload(dataDir);
 	if (result === undefined) {
 		console.error(
-			`No running server accepts reloads in ${dataDir}. Run the command with the server's folder and settings, after the server has started. A server of version 1.1 or older needs a restart.`,
+			`No running server accepts reloads in ${dataDir}. Run the command with the server's folder and settings, after the server has started.`,
 		);
 		return 69;
 	}

@@ -9,10 +9,9 @@ import { rest } from "./rest-client.ts";
 
 export type { MessageMapping, ScaleConversion, UnrecognisedMessage };
 
-/** During a rolling upgrade, a node of version 1.3 responds without the conversions. */
-type Changed = { conversions?: ScaleConversion[] };
+type Changed = { conversions: ScaleConversion[] };
 
-const conversionsOf = ({ conversions = [] }: Changed): ScaleConversion[] => conversions;
+const conversionsOf = ({ conversions }: Changed): ScaleConversion[] => conversions;
 
 /** REST calls for unrecognised device messages and their mappings. */
 export const messageApi = {

@@ -21,8 +21,8 @@ export const phoneApi = {
 			has_session: boolean;
 			session_end_ms: number | null;
 			is_paused: boolean;
-			audience?: RoomAudience;
-			needs_consent?: boolean;
+			audience: RoomAudience;
+			needs_consent: boolean;
 			server_time_ms: number;
 		}>("/api/auth/phone/state", {
 			method: "POST",

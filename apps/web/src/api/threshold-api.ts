@@ -12,16 +12,10 @@ export type ThresholdChange = z.input<typeof thresholdChangeSchema>;
 
 const at = (id: string): string => `/api/me/thresholds/${encodeURIComponent(id)}`;
 
-/** During a rolling upgrade, a node of version 1.1 responds without `status`. */
-function withStatus(threshold: Threshold): Threshold {
-	const state = threshold.alarm?.ended_at === null ? "firing" : "ok";
-	return { ...threshold, status: threshold.status ?? { state, cause: null, reason: null } };
-}
-
 /** REST calls for the user's thresholds. */
 export const thresholdApi = {
 	list: async (): Promise<readonly Threshold[]> =>
-		(await rest.request<{ thresholds: Threshold[] }>("/api/me/thresholds")).thresholds.map(withStatus),
+		(await rest.request<{ thresholds: Threshold[] }>("/api/me/thresholds")).thresholds,
 	set: (threshold: NewThreshold) =>
 		rest.request<{ threshold: Threshold }>("/api/me/thresholds", { method: "POST", body: threshold }),
 	change: (id: string, change: ThresholdChange) =>

@@ -16,7 +16,7 @@ export interface ViewerClaims {
 	/** The token's creator, whose permissions limit the token. Absent if the creator may see everything. */
 	readonly person?: Person | undefined;
 	/** Name of the credential that created the token; revoking it revokes the token. */
-	readonly credential?: string | null | undefined;
+	readonly credential: string | null;
 	/** Expiry in server time, in ms. */
 	readonly expiresAt: number;
 }
@@ -35,7 +35,7 @@ const claimsSchema = z.object({
 			hostsAllRooms: z.literal(true).optional(),
 		})
 		.optional(),
-	credential: z.string().nullish(),
+	credential: z.string().nullable(),
 	expiresAt: z.number(),
 });
 

@@ -56,7 +56,7 @@ export function explained(error: unknown): unknown {
 		);
 	if (error.code === "timeout")
 		return new Error(
-			"The server has not replied. Check the connection, and that it runs Sensocto 1.7 or later.",
+			"The server has not replied. Check the connection, and that its version is not older than this command.",
 		);
 	return error;
 }

@@ -71,7 +71,7 @@ export function resultRateHz(definition: Definition): number | null {
 
 /** Returns the ranges of a formula's results that depend on deleted samples, one for each affected input. */
 export function affectedResults(formula: SavedFormula, deleted: DeletedSamples): DeletedSamples[] {
-	const { attributeId, derivedIds = [], sensorId } = deleted;
+	const { attributeId, derivedIds, sensorId } = deleted;
 	const hasOneClock = inputSensorIds(formula).length === 1;
 	const shiftMs = hasOneClock ? 0 : deleted.offsetMs;
 	const isAffected = (input: SavedInput): boolean =>
@@ -80,6 +80,7 @@ export function affectedResults(formula: SavedFormula, deleted: DeletedSamples):
 	return formula.inputs.filter(isAffected).map(({ name }) => ({
 		sensorId: formula.sensorId,
 		attributeId: null,
+		derivedIds: [],
 		fromMs: deleted.fromMs + shiftMs,
 		toMs: deleted.toMs + shiftMs + compile(formula).lookBackMs(name),
 		offsetMs: deleted.offsetMs - shiftMs,

@@ -144,7 +144,6 @@ export async function recipeRoutes(app: TypedApp, context: RecipeRoutesContext):
 				directory.get().changed(record, "state");
 			});
 			recent.clearMisfits(record.id);
-			// Released clients send each of `conversions` to this sensor, so the lists must stay separate.
 			const own = offers.filter(({ sensorId }) => sensorId === record.id).map(conversionView);
 			const inherited = offers.filter(({ sensorId }) => sensorId !== record.id).map(conversionView);
 			const heirsOf = (attributeId: string): string[] =>

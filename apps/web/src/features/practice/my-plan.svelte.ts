@@ -4,11 +4,10 @@ import { deviceStorage } from "../../api/browser-storage.ts";
 import { person } from "../../stores/account/me.svelte.ts";
 import { staleness } from "../../stores/staleness.svelte.ts";
 import { PRESETS } from "../rooms/surfaces/pacer/rhythms.ts";
-import { remembered } from "../sensing/remembered.ts";
 import { planApi } from "./plan-api.ts";
 import { practiceApi } from "./practice-api.ts";
 
-const DEFAULT_MINUTES = 10;
+const DEFAULT_PLAN: PracticePlan = { minutes: 10, rhythm: null, days_per_week: null };
 const DEFAULT_RHYTHM = PRESETS["Longer exhale"];
 
 /** One person's data in the browser's storage. */
@@ -33,7 +32,7 @@ export class MyPlan {
 
 	/** The plan that applies, or else the default. */
 	get plan(): PracticePlan {
-		const { days_per_week, minutes, rhythm } = this.#applying ?? defaultPlan();
+		const { days_per_week, minutes, rhythm } = this.#applying ?? DEFAULT_PLAN;
 		return { days_per_week, minutes, rhythm };
 	}
 
@@ -134,14 +133,4 @@ export class MyPlan {
 		this.#saved = { ...this.#saved, ...change, goals };
 		deviceStorage.setJson(this.#key, this.#saved);
 	}
-}
-
-/** Version 1.3 stored the length and a fixed rate in the browser. They apply until there is a plan. */
-function defaultPlan(): PracticePlan {
-	const [minutes, rate] = [Number(remembered("practice:minutes")), Number(remembered("practice:rate"))];
-	return {
-		minutes: minutes > 0 ? minutes : DEFAULT_MINUTES,
-		rhythm: rate > 0 ? { ...DEFAULT_RHYTHM, rate } : null,
-		days_per_week: null,
-	};
 }

@@ -167,8 +167,6 @@ export class PracticeSession extends RoomSession {
 	async #announce(stopped: AbortSignal): Promise<void> {
 		const { id, name, plan } = this.#session();
 		const announced = await practiceApi.announce({ id, person_id: this.#personId, name, plan });
-		// A node of version 1.3 chooses the ID itself, so the practice would count twice.
-		if (announced.id !== id) return void (await sessionApi.remove(announced));
 		if (stopped.aborted || this.guided === null) return;
 		this.recorder.setPlan(announced.plan);
 		this.#received = { ...this.#received, session: this.#session() };

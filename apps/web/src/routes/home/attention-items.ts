@@ -1,11 +1,6 @@
 import type { SensorSummary } from "@sensocto/protocol";
 import type { Threshold } from "@sensocto/protocol/schemas";
-import {
-	alarmText,
-	reasonText,
-	signalOf,
-	stoppedArrivingOf,
-} from "../../features/alerts/thresholds/alarm-text.ts";
+import { alarmText, reasonText, signalOf } from "../../features/alerts/thresholds/alarm-text.ts";
 import { sensorHref } from "../../stores/navigation/route-match.ts";
 import type { Concern } from "../../tiles/attention-list.ts";
 import type { SharedDay } from "../people/shared-week.ts";
@@ -88,7 +83,7 @@ function alarmItems(threshold: Threshold, sensor: SensorSummary | undefined): At
 function isUnchecked(threshold: Threshold): boolean {
 	const { reason } = threshold.status;
 	if (reason === null) return false;
-	if (reason === "other_unit" || stoppedArrivingOf(threshold) !== "never") return true;
+	if (reason === "other_unit" || threshold.stopped_arriving !== "never") return true;
 	return threshold.offline && reason !== "overdue";
 }
 

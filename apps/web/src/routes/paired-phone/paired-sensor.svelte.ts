@@ -107,9 +107,8 @@ export class PairedSensor {
 		if (state === undefined) return;
 		this.#serverClock.observe(state.server_time_ms);
 		this.#sessionEndMs = state.session_end_ms;
-		// A node of version 1.2 does not send the settings.
-		this.audience = state.audience ?? this.audience;
-		this.needsConsent = state.needs_consent === true;
+		this.audience = state.audience;
+		this.needsConsent = state.needs_consent;
 		this.#sensing.setCondition("paused", state.is_paused);
 		this.#sensing.followSession(state.has_session);
 	}

@@ -59,7 +59,7 @@ export const sessionSchema = z.object({
 /** A browser or app in which a guest is signed in. */
 export const guestDeviceSchema = z.object({
 	id: z.string(),
-	created_at: z.iso.datetime().nullable().describe("Null for a sign-in from before version 1.5."),
+	created_at: z.iso.datetime().nullable().describe("Null if the time of the sign-in was not recorded."),
 	user_agent: z.string().nullable(),
 	current: z.boolean().describe("Whether this device made the request."),
 });

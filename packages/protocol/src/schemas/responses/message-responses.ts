@@ -124,9 +124,9 @@ export type ScaleConversion = z.infer<typeof scaleConversionsSchema>[number];
 /** The result of replacing a sensor's recipe. */
 export const savedRecipeSchema = sensorRecipeSchema.extend({
 	conversions: scaleConversionsSchema,
-	inherited_conversions: scaleConversionsSchema
-		.optional()
-		.describe("The same for the other sensors that inherit the recipe's columns."),
+	inherited_conversions: scaleConversionsSchema.describe(
+		"The same for the other sensors that inherit the recipe's columns.",
+	),
 });
 
 /** See {@link savedRecipeSchema}. */

@@ -120,7 +120,7 @@ export const thresholdSchema = z.object({
 			"Set after a recipe, a mapping or an edit has changed the signal's scale or unit: the same limits in the new scale. The threshold is not checked until `above` or `below` is set again.",
 		),
 	offline,
-	stopped_arriving: stoppedArriving.optional(),
+	stopped_arriving: stoppedArriving,
 	no_data_s: noData,
 	for_s: duration,
 	pause_s: pause,

@@ -75,9 +75,7 @@ export const roomHomeServerSchema = z.object({
 			ticket_expires_at: z.int().describe("Seconds since 1970."),
 			room: projectedRoom
 				.nullable()
-				.describe(
-					"The room as its home server has last described it. Null if the ticket has ended, or the home server is older than version 1.3.",
-				),
+				.describe("The room as its home server has last described it. Null if the ticket has ended."),
 		})
 		.nullable()
 		.describe("Null if this is the room's home server."),

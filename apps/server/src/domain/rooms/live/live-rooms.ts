@@ -61,7 +61,6 @@ export class LiveRooms implements Worker {
 		const { owners } = this.#context;
 		await owners.ensure(room.topic);
 		const answer = await owners.call(room.topic, call);
-		// A node of an earlier version ignores the call.
 		if (answer === undefined) throw new SensoctoError("unavailable");
 		if (answer instanceof SensoctoError) throw answer;
 		return answer;

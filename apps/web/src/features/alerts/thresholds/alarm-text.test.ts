@@ -57,7 +57,14 @@ it("lists all conditions, with exact durations", () => {
 	expect(conditionsText({ ...threshold, for_s: 90, no_data_s: 300, offline: true }, sensor)).toBe(
 		"Condition: above 120 or below 40 bpm for at least 90 s or no data for 5 min or offline",
 	);
-	const offline = { ...threshold, attribute_id: "", above: null, below: null, offline: true };
+	const offline = {
+		...threshold,
+		attribute_id: "",
+		stopped_arriving: "automatic",
+		above: null,
+		below: null,
+		offline: true,
+	};
 	expect(conditionsText(offline, sensor)).toBe("Condition: offline or stopped arriving");
 });
 

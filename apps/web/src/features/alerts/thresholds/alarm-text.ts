@@ -2,8 +2,6 @@ import {
 	type AttributeSummary,
 	alarmScale,
 	type SensorSummary,
-	type StoppedArriving,
-	stoppedArriving,
 	type UncheckedReason,
 } from "@sensocto/protocol";
 import type { Threshold } from "@sensocto/protocol/schemas";
@@ -45,11 +43,6 @@ export function signalOf({ attribute_id, sensor_name }: Threshold, sensor: Senso
 	return { attribute, title: label ? `${label.charAt(0).toUpperCase()}${label.slice(1)} of ${name}` : name };
 }
 
-/** Returns the setting of the condition "stopped arriving". A node of version 1.3 responds without it. */
-export function stoppedArrivingOf({ no_data_s, offline, stopped_arriving }: Threshold): StoppedArriving {
-	return stopped_arriving ?? stoppedArriving({ noDataS: no_data_s ?? null, onOffline: offline });
-}
-
 /** Formats all conditions of a threshold: "Condition: above 120 bpm for at least 30 s or offline". */
 export function conditionsText(threshold: Threshold, sensor: SensorSummary | undefined): string {
 	const { above, below, for_s, no_data_s, offline } = threshold;
@@ -60,7 +53,7 @@ export function conditionsText(threshold: Threshold, sensor: SensorSummary | und
 		(above ?? below) !== null && (for_s ? `${limit} for at least ${exactDuration(for_s)}` : limit),
 		no_data_s && `no data for ${exactDuration(no_data_s)}`,
 		offline && word("offline"),
-		stoppedArrivingOf(threshold) === "automatic" && "stopped arriving",
+		threshold.stopped_arriving === "automatic" && "stopped arriving",
 	];
 	return `Condition: ${conditions.filter(Boolean).join(word(" or "))}`;
 }

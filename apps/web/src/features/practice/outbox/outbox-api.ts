@@ -5,7 +5,7 @@ import type { OutboxContext } from "./practice-outbox.ts";
 /** Times after which a request is repeated, in ms. The largest practice needs minutes on a slow link. */
 const TIMEOUT_MS = { time: 10_000, practice: 300_000 };
 
-/** Statuses below 500 that say nothing about the practice. A node of version 1.3 responds with 404. */
+/** Statuses below 500 that say nothing about the practice. A proxy can respond with 404 while the server is down. */
 const TEMPORARY: readonly number[] = [401, 404, 405, 408, 429];
 
 /** The REST calls of the outbox. */

@@ -191,7 +191,7 @@ export class RoomAnnotations {
 		if (document === undefined) return;
 		// Until the document has caught up, the server's list is newer.
 		if (this.#shared === undefined && this.#isListed && !document.isCurrent) return;
-		// A browser with an earlier version can send an annotation about a sensor directly.
+		// Another browser can send an annotation about a sensor directly.
 		const annotations = Object.values(document.annotations).filter(({ sensor_id }) => sensor_id === null);
 		this.#shared = { annotations, isSaved: document.isSaved, storageState: document.storageState };
 		offlineWork.offer(this.#mayWrite() ? "You can still add annotations." : undefined);

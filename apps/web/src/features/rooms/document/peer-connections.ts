@@ -7,8 +7,8 @@ interface Introduction {
 	/** This tab's peer id. */
 	readonly page: string;
 	readonly neighbours: readonly string[];
-	/** STUN servers for discovering this tab's public address. Older servers omit this. */
-	readonly stun?: readonly string[];
+	/** STUN servers for discovering this tab's public address. */
+	readonly stun: readonly string[];
 }
 
 /** A WebRTC signalling message, relayed between two peers by the server. */
@@ -102,7 +102,7 @@ export class PeerConnections {
 
 	#open(page: string): RTCPeerConnection {
 		this.#end(page);
-		const { stun = [] } = this.#known;
+		const { stun } = this.#known;
 		const connection = new RTCPeerConnection({ iceServers: stun.length > 0 ? [{ urls: [...stun] }] : [] });
 		const channel = connection.createDataChannel("document", { negotiated: true, id: 0 });
 		const neighbour = { connection, endSync: syncOverDataChannel(this.#doc, channel) };

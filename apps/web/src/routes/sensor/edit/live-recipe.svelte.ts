@@ -85,9 +85,8 @@ export class LiveRecipe {
 	async save(): Promise<ScaleConversion[]> {
 		await this.#load();
 		if (isSameRecipe(this.recipe, this.#base)) return [];
-		const { conversions, inherited_conversions = [] } = await recipeApi.save(this.#id, this.recipe);
-		// During a rolling upgrade, a node of version 1.3 does not name the sensor.
-		return [...conversions.map((each) => ({ ...each, sensor_id: this.#id })), ...inherited_conversions];
+		const { conversions, inherited_conversions } = await recipeApi.save(this.#id, this.recipe);
+		return [...conversions, ...inherited_conversions];
 	}
 
 	/** Fetches the stored recipe, and adopts the columns that messages have added to it. */
