@@ -113,6 +113,7 @@ const administration: Story = async ({ admin, member, unique }) => {
 	for (const path of [
 		"overview",
 		"checks",
+		"upgrade-report",
 		"nodes",
 		"gossip",
 		"routes",

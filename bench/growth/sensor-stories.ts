@@ -128,6 +128,7 @@ const adminChanges: Story = async ({ admin, maker, unique }) => {
 	await admin.post("/api/admin/workers/HomeostaticTuner/crash");
 	await admin.get("/api/map-tiles");
 	await admin.post("/api/admin/load", { label: null });
+	await admin.delete("/api/admin/upgrade-report/single_topic");
 	await admin.patch(`/api/admin/resources/users/${maker.id}`, { role: "user" });
 	const types = "/api/admin/resources/sensor_types";
 	await admin.delete(`${types}/${(await admin.post(types, { name: unique })).id}`);

@@ -10,6 +10,8 @@ import { missingDataDisk } from "../infrastructure/data-disk.ts";
 import { createPool } from "../infrastructure/database/create-pool.ts";
 import { CLUSTER } from "../infrastructure/database/embedded/cluster-location.ts";
 import { externalConnection } from "../infrastructure/database/external-connection.ts";
+import { reportText } from "../infrastructure/upgrades/report-text.ts";
+import { publishedReport } from "../infrastructure/upgrades/upgrade-report.ts";
 import { inspectBackups } from "../storage/backup/backup-watch.ts";
 import { fetchCertificate } from "../web/admin/checks/certificate-check.ts";
 import type { Observations } from "../web/admin/checks/finding.ts";
@@ -31,12 +33,16 @@ export async function doctorCommand(args: readonly string[]): Promise<number> {
 		console.error(error.message);
 		return 78;
 	}
-	const [own, published] = await Promise.all([
+	const [own, published, changes] = await Promise.all([
 		observe(config).then(runChecks),
 		publishedChecks(config.dataDir),
+		publishedReport(config.dataDir),
 	]);
 	const checks = own.map((check) => merge(check, published));
-	console.log(values.json ? JSON.stringify({ checks }) : checks.map(linesOf).join("\n"));
+	console.log(
+		values.json ? JSON.stringify({ checks, upgrade_report: changes }) : checks.map(linesOf).join("\n"),
+	);
+	if (!values.json) process.stdout.write(reportText(changes, Number.POSITIVE_INFINITY));
 	if (checks.some(({ status }) => status === "error")) return 1;
 	return checks.some(({ status }) => status === "warning") ? 2 : 0;
 }

@@ -1,5 +1,7 @@
 import path from "node:path";
 import { parseArgs } from "node:util";
+import { reportText } from "../infrastructure/upgrades/report-text.ts";
+import { publishedReport } from "../infrastructure/upgrades/upgrade-report.ts";
 import { version } from "../infrastructure/version.ts";
 import { requestReload } from "../multi-process/control-socket.ts";
 
@@ -32,6 +34,7 @@ async function reload(dataDir: string): Promise<number> {
 		return 1;
 	}
 	console.log(`Reloaded in ${(result.ms / 1_000).toFixed(1)} s. The server runs version ${result.version}.`);
+	process.stdout.write(reportText(await publishedReport(dataDir)));
 	if (result.version !== version())
 		console.error(
 			`Warning: this command is version ${version()}. The server loads its code from the folder that it was started from; restart it to use another installation.`,

@@ -5,9 +5,11 @@ import { openTo } from "../accounts/open-mode.ts";
 import type { Application } from "../application.ts";
 import type { Config } from "../config.ts";
 import { isLoopback } from "../infrastructure/network-addresses.ts";
+import { reportText } from "../infrastructure/upgrades/report-text.ts";
+import { publishedReport } from "../infrastructure/upgrades/upgrade-report.ts";
 import { adminInvitation, closedNotice, greeting, localSignInLink, localUrl } from "./greeting.ts";
 
-/** Prints where the server can be reached. */
+/** Prints the upgrade report, and where the server can be reached. */
 export async function greet(application: Application, config: Config, log: Logger): Promise<void> {
 	const { exposure, port } = application;
 	log.info({ port, host: config.host, auth: config.authMode }, "listening");
@@ -24,6 +26,7 @@ export async function greet(application: Application, config: Config, log: Logge
 		log.warn(
 			`PUBLIC_URL has a path, but the web UI runs only at the root of a host. Sign-in and links to pages use ${config.publicOrigin}. Remove the path, and give Sensocto a host name of its own`,
 		);
+	process.stdout.write(reportText(await publishedReport(config.dataDir)));
 	const isBehindProxy = config.settings.TRUSTED_PROXIES.length > 0 || exposure.isClosed;
 	console.log(greeting(config.host, port, config.settings.SHARE_ENABLED || isBehindProxy));
 	if (config.settings.SHARE_ENABLED && application.places !== null) {

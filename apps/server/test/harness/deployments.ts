@@ -11,6 +11,8 @@ export interface Deployment {
 	readonly server: TestServer;
 	/** Returns a function that waits until the database is back. */
 	killDatabase(): Promise<() => Promise<unknown>>;
+	/** Runs a statement directly against the database. */
+	query(text: string): Promise<unknown>;
 	/** Replaces one server process. */
 	restart(isKill: boolean): Promise<void>;
 	dispose(): Promise<void>;
@@ -27,6 +29,7 @@ export async function deploy(rig: CrashRig, settings: Settings): Promise<Deploym
 		get server() {
 			return rig.server;
 		},
+		query: (text) => rig.query(text),
 		killDatabase: async () => {
 			await rig.killDatabase();
 			return () => rig.healthy();
@@ -47,6 +50,7 @@ export async function twoNodes(settings: Settings): Promise<Deployment> {
 		get server() {
 			return anyServer();
 		},
+		query: (text) => rig.query(text),
 		killDatabase: async () => rig.killDatabase(),
 		restart: async (isKill) => {
 			const { process } = anyServer();

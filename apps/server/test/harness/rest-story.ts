@@ -337,6 +337,8 @@ async function adminStory(ask: Ask): Promise<void> {
 	await ask("GET", "/api/admin/nodes");
 	await ask("GET", "/api/admin/gossip");
 	await ask("GET", "/api/admin/checks");
+	await ask("GET", "/api/admin/upgrade-report");
+	await ask("DELETE", "/api/admin/upgrade-report/single_topic");
 	await ask("POST", "/api/admin/backups");
 	await waitUntil(async () => !(await ask("GET", "/api/admin/backups")).running, { timeoutMs: 60_000 });
 	const { backups, error } = await ask("GET", "/api/admin/backups");

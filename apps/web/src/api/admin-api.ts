@@ -1,5 +1,5 @@
 import type { DashboardMode, DashboardOverview, GossipView, SystemLoad } from "@sensocto/protocol";
-import type { BackupStatus, Check, ClusterNode } from "@sensocto/protocol/schemas";
+import type { BackupStatus, Check, ClusterNode, ReportedChange } from "@sensocto/protocol/schemas";
 import { type RestClient, rest } from "./rest-client.ts";
 
 const onNode = (node: string | undefined): string =>
@@ -21,6 +21,17 @@ export class AdminApi {
 	/** Returns the results of the server's checks. */
 	async checks(signal?: AbortSignal): Promise<readonly Check[]> {
 		return (await this.#client.request<{ checks: Check[] }>("/api/admin/checks", { signal })).checks;
+	}
+
+	/** Returns what upgrades have changed. @param offset The number of entries to skip in each change. */
+	async upgradeReport(offset = 0): Promise<ReportedChange[]> {
+		const route = `/api/admin/upgrade-report?offset=${offset}`;
+		return (await this.#client.request<{ changes: ReportedChange[] }>(route)).changes;
+	}
+
+	/** Removes a change from the upgrade report. */
+	markUpgradeDone(kind: string): Promise<void> {
+		return this.#client.request(`/api/admin/upgrade-report/${kind}`, { method: "DELETE" });
 	}
 
 	/** Returns the automatic backups. */

@@ -4,6 +4,8 @@ import { createInterface } from "node:readline/promises";
 import { domainToASCII } from "node:url";
 import { parseArgs } from "node:util";
 import { phraseText } from "@sensocto/protocol";
+import { reportText } from "../../infrastructure/upgrades/report-text.ts";
+import { publishedReport } from "../../infrastructure/upgrades/upgrade-report.ts";
 import { localUrl } from "../../start/greeting.ts";
 import { checkCalls } from "../../web/admin/checks/network-checks.ts";
 import { Machine } from "./machine.ts";
@@ -57,6 +59,7 @@ export async function installCommand(args: readonly string[]): Promise<number> {
 	console.log("Waiting for the server …");
 	const local = localUrl(config.host, config.port);
 	await waitForServer(machine, local);
+	process.stdout.write(reportText(await publishedReport(config.dataDir)));
 	if (!withProxy) console.log(`Let your proxy forward ${config.publicOrigin} to ${local}.`);
 	const isReachable = !withProxy || (await reportHttps(hostname));
 	const isRelayDown = options.withTurn && (await isOwnRelayDown(machine, config));

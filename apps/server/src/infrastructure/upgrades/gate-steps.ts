@@ -6,6 +6,7 @@ import type { Kysely } from "kysely";
  * 1. It must be idempotent, because the next release repeats it as a migration, for servers that skip this one.
  * 2. The gate can open while this version runs, and a single server then keeps its cached rows. A step therefore
  *    changes the form of data, and not what it means to this version.
+ * 3. It must not change the schema, which a restore rebuilds from the migrations alone.
  */
 export type GateStep = (db: Kysely<unknown>) => Promise<void>;
 

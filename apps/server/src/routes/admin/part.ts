@@ -19,6 +19,7 @@ import { loadRoutes } from "./load-routes.ts";
 import { mailboxRoutes } from "./mailbox-routes.ts";
 import { nodeRoutes } from "./node-routes.ts";
 import { resourceRoutes } from "./resource-routes.ts";
+import { upgradeRoutes } from "./upgrade-routes.ts";
 
 /** Mounts the routes for operators: health checks, metrics, the dashboard, backups and resources. */
 export function adminRoutesPart({ breakers, clock, config, parts }: Base, server: ServerParts): Part {
@@ -69,6 +70,7 @@ export function adminRoutesPart({ breakers, clock, config, parts }: Base, server
 				crashWorker: server.crashWorker,
 			});
 			await loadRoutes(app, { load });
+			upgradeRoutes(app, admin.upgradeReport);
 			await routesOnOwner(app, BACKUP_CLAIM, async (own) => {
 				await backupRoutes(own, backup.backups);
 				await checkRoutes(own, admin.checks);

@@ -89,6 +89,10 @@ export class World {
 		for (const _ of world.model.rooms) world.rooms.push(await world.as("host").room());
 		await world.feed();
 		await world.rename();
+		// Only an upgrade adds entries, and their sensor IDs are markers.
+		await rig.query(
+			"insert into upgrade_report (kind, sensor_id) select 'single_topic', external_id from sensors",
+		);
 		return world;
 	}
 

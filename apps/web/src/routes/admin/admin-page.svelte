@@ -19,6 +19,7 @@ import ModulesCard from "./modules-card.svelte";
 import NodesCard from "./nodes-card.svelte";
 import ThroughputCard from "./throughput-card.svelte";
 import TreeCard from "./tree-card.svelte";
+import UpgradeCard from "./upgrade-card.svelte";
 
 const board = new DashboardState();
 $effect(() => board.watch());
@@ -61,6 +62,7 @@ function showLinkedCard(): void {
 		<Problem class="px-5.5 pt-2" message={board.error.message} />
 	{/if}
 	<div class="page cards" {@attach showLinkedCard}>
+		<UpgradeCard />
 		{#if board.nodes.length > 0}
 			<NodesCard nodes={board.nodes} selected={board.node} onselect={(node) => board.show(node)} />
 		{/if}

@@ -72,3 +72,26 @@ export const checkSchema = z.object({
 
 /** The result of one check of a server. */
 export type Check = z.infer<typeof checkSchema>;
+
+/** A change that an upgrade has made on this server, with what it affects. */
+export const reportedChangeSchema = z.object({
+	kind: z.string(),
+	summary: z.string().describe("What has changed."),
+	step: z.string().describe("What to do."),
+	phrases: z.array(phraseSchema).describe("The summary and the step in translatable form."),
+	count: z.number().int().describe("The number of all its entries."),
+	entries: z
+		.array(
+			z.object({
+				sensor_id: z.string().nullable(),
+				attribute_id: z.string().nullable(),
+				threshold_id: z.string().nullable(),
+				setting: z.string().nullable(),
+				detail: z.string().nullable().describe("For example, the ID of a signal's successor."),
+			}),
+		)
+		.describe("Each names a sensor, one of its signals or alarms, or a setting."),
+});
+
+/** A change that an upgrade has made on this server, with what it affects. */
+export type ReportedChange = z.infer<typeof reportedChangeSchema>;

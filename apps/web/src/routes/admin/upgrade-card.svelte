@@ -1,0 +1,91 @@
+<script lang="ts">
+import { phraseText } from "@sensocto/protocol";
+import type { ReportedChange } from "@sensocto/protocol/schemas";
+import { adminApi } from "../../api/admin-api.ts";
+import { Attempt } from "../../api/attempt.svelte.ts";
+import { resourceHref } from "../../api/resource-api.ts";
+import { sensorHref } from "../../stores/navigation/route-match.ts";
+import { word } from "../../text/word.ts";
+import Problem from "../../ui/problem.svelte";
+
+const attempt = new Attempt();
+let changes = $state<ReportedChange[]>([]);
+/** The change whose removal awaits confirmation. */
+let confirming = $state<string>();
+$effect(() => {
+	// The page reports a server that does not respond.
+	adminApi.upgradeReport().then(
+		(report) => (changes = report),
+		() => {},
+	);
+});
+
+const showMore = ({ entries, kind }: ReportedChange): Promise<void> =>
+	attempt.run(async () => {
+		const offset = entries.length;
+		const next = (await adminApi.upgradeReport(offset)).find((each) => each.kind === kind)?.entries ?? [];
+		entries.splice(offset, next.length, ...next);
+	});
+
+const markDone = ({ kind }: ReportedChange): Promise<void> =>
+	attempt.run(async () => {
+		const isConfirmed = confirming === kind;
+		confirming = kind;
+		if (!isConfirmed) return;
+		await adminApi.markUpgradeDone(kind);
+		changes = changes.filter((each) => each.kind !== kind);
+	});
+</script>
+
+{#if changes.length > 0}
+	<section class="card-surface col-span-full" aria-labelledby="upgrade-title" data-testid="upgrade-card">
+		<header>
+			<h2 id="upgrade-title">Upgrade report</h2>
+		</header>
+		<Problem message={attempt.problem} />
+		{#each changes as change (change.kind)}
+			{@const [summary, step] = change.phrases.map((each) => phraseText(each, word))}
+			{@const isConfirming = confirming === change.kind}
+			<article class="vstack gap-2 border-t border-line pt-2.5" aria-label={summary}>
+				<p class="font-semibold">{summary}</p>
+				<p>{step}</p>
+				<ul class="grid max-h-56 gap-1 overflow-y-auto wrap-anywhere">
+					{#each change.entries as { attribute_id, detail, sensor_id, setting, threshold_id }}
+						<li class="flex flex-wrap gap-x-3">
+							{#if sensor_id !== null}
+								<a class="link" href={sensorHref(sensor_id)}>{sensor_id}</a>
+							{/if}
+							{#if (setting ?? attribute_id) !== null}
+								<span>{setting ?? attribute_id}</span>
+							{/if}
+							{#if threshold_id !== null}
+								<a class="link" href={resourceHref("thresholds", threshold_id)}>Alarm</a>
+							{/if}
+							{#if detail !== null}
+								<span class="text-soft">{detail}</span>
+							{/if}
+						</li>
+					{/each}
+				</ul>
+				<div class="hstack flex-wrap gap-2">
+					{#if change.entries.length < change.count}
+						<span class="note">{change.entries.length} of {change.count}</span>
+						<button type="button" class="btn btn-sm" onclick={() => showMore(change)}>Show more</button>
+					{/if}
+					<!-- One button for both steps keeps the keyboard focus. -->
+					<button
+						type="button"
+						class="btn btn-sm"
+						class:btn-error={isConfirming}
+						onclick={() => markDone(change)}
+					>
+						{isConfirming ? "Delete this list" : "Mark as done"}
+					</button>
+					{#if isConfirming}
+						<button type="button" class="btn btn-sm" onclick={() => (confirming = undefined)}>Cancel</button>
+					{/if}
+				</div>
+			</article>
+		{/each}
+	</section>
+{/if}
