@@ -27,7 +27,7 @@ export { layoutOf } from "./message/row-layout.ts";
 export { keyedSeriesOf, seriesChecksum, seriesOf } from "./message/series-names.ts";
 export { factsOf, type StoredRecipe, withoutFacts } from "./message/stored-recipe.ts";
 export { readTable, type Table } from "./message/table-text.ts";
-export { type OffsetOf, placeTimes, timeZones } from "./message/time-zones.ts";
+export { type LearnedOffsets, type OffsetOf, placeTimes, timeZones } from "./message/time-zones.ts";
 export { type Vendor, vendorOf } from "./recipe/apply-vendor.ts";
 export { HIDDEN, shownText, withoutSecrets } from "./recipe/credentials.ts";
 export { isQuantity, unitInName } from "./recipe/name-units.ts";

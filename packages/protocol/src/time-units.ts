@@ -13,3 +13,6 @@ export const DAY_S = 86_400;
 
 /** No current device has measurements from before 2010, so a smaller timestamp does not count ms since 1970. */
 export const EARLIEST_DATE_MS = Date.UTC(2010, 0);
+
+/** An integer that is a later date in seconds than this many ms from now is taken for an uptime in ms. */
+export const MAX_SECONDS_AHEAD_MS = 2 * YEAR_MS;

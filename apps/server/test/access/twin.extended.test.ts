@@ -1,3 +1,4 @@
+import { DAY_MS } from "@sensocto/protocol";
 import { expect, it } from "vitest";
 import { Caller } from "../harness/access-fixture.ts";
 import { BrowserSession } from "../harness/browser-session.ts";
@@ -106,6 +107,43 @@ it("hides a pause in which the device's clock is set back or ahead", async () =>
 		await run.send(5, HIDDEN);
 		await run.pause(false);
 		await run.send(3);
+	});
+});
+
+it.each([3, -3, 800, -800])("hides a pause of a device whose clock is off by %i days", async (days) => {
+	const aheadMs = days * DAY_MS;
+	const text = await expectTwins(async (run) => {
+		await run.send(5, { ...HIDDEN, aheadMs });
+		await run.share();
+		await run.watch();
+		await run.setAlarm();
+		await run.send(11, { aheadMs });
+		await run.pause(true);
+		await run.send(WARM_S, { ...HIDDEN, aheadMs });
+		await run.pause(false);
+		await run.send(11, { aheadMs });
+	});
+	expect(text).toMatch(/^email,[\s\S]*above 34\.5 °C/m);
+});
+
+it("hides what a clock has dated days ahead, after it was corrected and the sensor is shared", async () => {
+	await expectTwins(async (run) => {
+		await run.send(10, { ...HIDDEN, aheadMs: 3 * DAY_MS });
+		await run.send(3, HIDDEN);
+		await run.share();
+		await run.watch();
+		await run.send(5);
+	});
+});
+
+it("hides a pause in which a clock jumps by days into the times that were shared", async () => {
+	await expectTwins(async (run) => {
+		await run.share();
+		await run.watch();
+		await run.send(20, { aheadMs: 3 * DAY_MS });
+		await run.pause(true);
+		await run.send(3, HIDDEN);
+		await run.send(10, { ...HIDDEN, aheadMs: 3 * DAY_MS - 20_000 });
 	});
 });
 

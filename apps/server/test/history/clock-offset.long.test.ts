@@ -1,3 +1,4 @@
+import { DAY_MS } from "@sensocto/protocol";
 import { type SeededRng, waitUntil, withSeed } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { SkewedDevice } from "../harness/skewed-device.ts";
@@ -53,7 +54,7 @@ async function expectDeviceOrder({ sensorId, times }: SkewedDevice): Promise<voi
 
 function skews(rng: SeededRng): number[] {
 	const random = Array.from({ length: 5 }, () => rng.int(3_000, TWO_HOURS_MS) * rng.pick([-1, 1]));
-	return [0, TWO_HOURS_MS, -TWO_HOURS_MS, ...random];
+	return [0, TWO_HOURS_MS, -TWO_HOURS_MS, ...[3, -3, 2_000, -2_000].map((days) => days * DAY_MS), ...random];
 }
 
 describe("devices with wrong clocks", () => {

@@ -28,6 +28,10 @@ function connect(options: IClientOptions = {}): Promise<MqttClient> {
 		});
 }
 
+/** Connects with the last will by which Mosquitto's bridge reports its state. */
+const connectBridge = () =>
+	connect({ will: { topic: "$SYS/broker/connection/shed/state", payload: Buffer.from("0"), retain: true } });
+
 const closing = (client: MqttClient) => new Promise<void>((resolve) => client.once("close", resolve));
 
 const statusOf = async (id: string) => (await server.sensor(id))?.status;
@@ -123,7 +127,7 @@ describe("MQTT devices", () => {
 	});
 
 	it("stay offline after a last will that a bridge passes on, even if a retained value follows", async () => {
-		const bridge = await connect();
+		const bridge = await connectBridge();
 		await bridge.publishAsync("sensocto/coop/temp", "12.5", { qos: 1 });
 		await bridge.publishAsync("sensocto/coop/status", "offline", { qos: 1 });
 		expect(await statusOf("coop")).toBe("disconnected");
@@ -142,12 +146,12 @@ describe("MQTT devices", () => {
 		await expect.poll(wake).toBeGreaterThan(first!);
 	});
 
-	it("store a retained message once, however often they reconnect", async () => {
+	it("have a retained message stored once, however often their bridge replays it", async () => {
 		const time = Math.floor(Date.now() / 1_000 - 3 * 86_400) * 1_000;
 		const old = JSON.stringify({ Time: new Date(time).toISOString(), ENERGY: { Power: 874 } });
 		const observer = await Observer.open(server.url, "mq6", ["mq6"]);
 		for (const values of [[1], [1], [1, 1], [2]]) {
-			const device = await connect();
+			const device = await connectBridge();
 			await device.publishAsync("tele/dead/SENSOR", old, { qos: 1, retain: true });
 			for (const value of values)
 				await device.publishAsync("sensocto/mq6/steps", String(value), { qos: 1, retain: true });

@@ -219,7 +219,6 @@ export class JsonReader {
 			if (layout?.(row)) continue;
 			const keys = device === undefined ? keysOf(row) : [];
 			const sensor = chosen ?? (keys.length === 0 ? this.#sensor : this.#sensorOf(row, keys, isAlone()));
-			sensor.keepsTimes ||= typeof time === "number";
 			if (this.#delegates(row, sensor)) continue;
 			const scope = { ...this.#flattener.scope(sensor, path), isStrict: isTable };
 			// The addressed sensor stores the name of its device, by which later messages are told apart.
@@ -304,11 +303,9 @@ export class JsonReader {
 	#body(record: JsonRecord, path: JsonPath, vendor: Vendor, sensor: SensorReadings): void {
 		if (this.#delegates(record, sensor, vendor)) return;
 		const { arrived } = this.#message;
-		const { clock, first_of: timeFields } = vendor.time ?? {};
+		const { first_of: timeFields } = vendor.time ?? {};
 		const name = vendor.sensor?.name_field && at(record, vendor.sensor.name_field);
 		if (typeof name === "string" && name !== "") sensor.name = name;
-		sensor.keepsTimes ||= clock === "reliable";
-		sensor.isLive = clock === "live" && path === undefined;
 		const time = timeFields
 			?.map((key) => readDateOrLocal(at(record, key), arrived))
 			.find((each) => each !== undefined);

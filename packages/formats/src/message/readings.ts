@@ -1,7 +1,6 @@
 import {
 	type AttributeType,
 	convertUnit,
-	HOUR_MS,
 	isRecord,
 	type JsonPath,
 	type JsonRecord,
@@ -30,7 +29,6 @@ import { FieldColumn } from "./field-column.ts";
 import { isNumeric, numberIn } from "./field-values.ts";
 import { restoreLatin1 } from "./latin-1.ts";
 import { PAYLOAD_LIMITS, tooLarge } from "./payload-limits.ts";
-import { readDate } from "./record-time.ts";
 import { eventsOf } from "./sensor-events.ts";
 import { idOf } from "./signal-names.ts";
 import type { StoredRecipe } from "./stored-recipe.ts";
@@ -145,9 +143,6 @@ interface Label {
 	readonly isDefault: boolean;
 }
 
-/** A message whose times span more than this (ms) is a recording. */
-const RECORDING_MS = HOUR_MS;
-
 /** The part of a message that belongs to one sensor. */
 export class SensorReadings {
 	readonly id: string;
@@ -166,14 +161,10 @@ export class SensorReadings {
 	name: string | undefined;
 	/** The sensor through which this one sends. */
 	gateway: string | undefined;
-	/** Whether old dates are real. Otherwise the server takes a date that is days off for a wrong clock. */
-	keepsTimes = false;
 	/** Whether a timestamp identifies a value, as in line protocol, so that a repetition is no new sample. */
 	hasPoints = false;
 	/** Whether every text is valid, also in a field that has had numbers. */
 	keepsTexts = false;
-	/** Whether the device sends each reading when it is measured, and never a backlog. */
-	isLive = false;
 	/** Whether the device has sent a message without values, which keeps its sensor online. */
 	isHeartbeat = false;
 	readonly #message: Readings;
@@ -212,16 +203,6 @@ export class SensorReadings {
 	/** Whether the recipe, or that of the parent, declares the timestamps exact. */
 	get hasExactTimes(): boolean {
 		return this.recipe.time?.exact ?? this.parent?.recipe.time?.exact ?? false;
-	}
-
-	/** Whether the server must not correct the times. */
-	get isRecording(): boolean {
-		let first: number | undefined;
-		return this.readings.some(({ time }) => {
-			const date = readDate(time, this.#message.arrived);
-			first ??= date;
-			return date !== undefined && (this.keepsTimes || Math.abs(date - first!) > RECORDING_MS);
-		});
 	}
 
 	/** The parts of the recipe that this message has suggested, if any. */
@@ -542,6 +523,8 @@ export class Readings {
 	problem: SensoctoError | undefined;
 	/** Whether only its content suggests that the message is a report. Mappings and announcements take precedence. */
 	isGuessed = false;
+	/** Whether the message is a table. Its newest row may be old, so it does not show the zone of its device. */
+	isTable = false;
 	readonly #sensors = new Map<string, SensorReadings>();
 
 	constructor(arrived: number, known: KnownAttributes, setupOf: SetupOf = () => NEW_SENSOR, topic = "") {

@@ -1,9 +1,9 @@
 import {
-	DAY_MS,
 	EARLIEST_DATE_MS,
 	isFractionalSeconds,
 	isRecord,
 	type JsonRecord,
+	MAX_SECONDS_AHEAD_MS,
 	toMicroseconds,
 	valueAt,
 } from "@sensocto/protocol";
@@ -39,7 +39,9 @@ const NO_TIME: RecordTime = { time: undefined, keys: [], invalid: undefined };
 export function readDate(value: unknown, arrived: number): number | undefined {
 	const time = readTime(value);
 	if (time === undefined || time >= EARLIEST_DATE_MS) return time;
-	return time * 1_000 >= EARLIEST_DATE_MS && time * 1_000 < arrived + DAY_MS ? time * 1_000 : undefined;
+	return time * 1_000 >= EARLIEST_DATE_MS && time * 1_000 < arrived + MAX_SECONDS_AHEAD_MS
+		? time * 1_000
+		: undefined;
 }
 
 /** Whether a value is a date and time without a zone. */

@@ -44,7 +44,6 @@ export function readSenml(
 ): void {
 	const baseNames = new Set(pack.flatMap(({ bn }) => (typeof bn === "string" ? bn : [])));
 	const base: JsonRecord = {};
-	sensor.keepsTimes = true;
 	for (const [index, record] of pack.entries()) {
 		for (const key of ["bn", "bt", "bu", "bv", "bs"]) base[key] = record[key] ?? base[key];
 		const own = text(record.n);

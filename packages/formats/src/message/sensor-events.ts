@@ -1,11 +1,4 @@
-import {
-	EARLIEST_DATE_MS,
-	HOUR_MS,
-	isAttributeId,
-	isFractionalSeconds,
-	isRecord,
-	LIMITS,
-} from "@sensocto/protocol";
+import { EARLIEST_DATE_MS, isAttributeId, isFractionalSeconds, isRecord, LIMITS } from "@sensocto/protocol";
 import type { Reading, SensorEvent, SensorReadings } from "./readings.ts";
 import { readDate } from "./record-time.ts";
 
@@ -14,17 +7,15 @@ const MIN_COLUMN_READINGS = 32;
 
 /** Packs a sensor's readings into events for its channel. */
 export function eventsOf(sensor: SensorReadings, arrived: number): SensorEvent[] {
-	const { keepsTimes, readings } = sensor;
+	const { readings } = sensor;
 	if (readings.length > 0 && isSnapshot(readings)) return [snapshot(readings)];
-	const columns =
-		keepsTimes && readings.length >= MIN_COLUMN_READINGS ? columnsOf(readings, arrived) : undefined;
+	const columns = readings.length >= MIN_COLUMN_READINGS ? columnsOf(readings, arrived) : undefined;
 	if (columns !== undefined) return columns;
 	const untimed = readings.filter(({ time }) => time === undefined);
 	const timed = readings.filter(({ time }) => time !== undefined);
 	// Values without a time stay out of the batch if they can, so that they do not disturb the device's clock.
-	if (untimed.length > 0 && !isSnapshot(untimed)) return batchesOf(readings, sensor, arrived);
-	const events =
-		timed.length === 0 ? [] : isSnapshot(timed) ? [snapshot(timed)] : batchesOf(timed, sensor, arrived);
+	if (untimed.length > 0 && !isSnapshot(untimed)) return batchesOf(readings, arrived);
+	const events = timed.length === 0 ? [] : isSnapshot(timed) ? [snapshot(timed)] : batchesOf(timed, arrived);
 	return [...events, ...(untimed.length === 0 ? [] : [snapshot(untimed)])];
 }
 
@@ -61,7 +52,7 @@ function columnsOf(readings: readonly Reading[], arrived: number): SensorEvent[]
 }
 
 /** The channel expects the newest measurement last, whereas exports are often grouped by signal or reversed. */
-function batchesOf(readings: readonly Reading[], sensor: SensorReadings, arrived: number): SensorEvent[] {
+function batchesOf(readings: readonly Reading[], arrived: number): SensorEvent[] {
 	const dated = readings.map((reading) => ({ reading, date: readDate(reading.time, arrived) }));
 	if (dated.every(({ date, reading }) => date !== undefined && reading.measurement === undefined))
 		dated.sort((a, b) => a.date! - b.date!);
@@ -69,10 +60,9 @@ function batchesOf(readings: readonly Reading[], sensor: SensorReadings, arrived
 		if (measurement === undefined) return { attribute_id: name, payload: value, timestamp: time };
 		return isRecord(measurement) ? { ...measurement, timestamp: time } : measurement;
 	});
-	// A batch is stored in one turn of the event loop, so each sample of a chunk counts towards its size. But the
-	// correction of a wrong clock is estimated for each batch, so such times stay together as far as possible.
-	const isNear = dated.every(({ date }) => Math.abs(arrived - date!) < 12 * HOUR_MS);
-	const hasRealTimes = isNear || sensor.isRecording;
+	// A batch is stored in one turn of the event loop, so each sample of a chunk counts towards its size. But each
+	// batch of uptimes is aligned with its arrival, so they stay together as far as possible.
+	const hasDates = dated.every(({ date }) => date !== undefined);
 	const batches: unknown[][] = [];
 	let values: number = LIMITS.batchMeasurements;
 	for (const [index, measurement] of measurements.entries()) {
@@ -81,7 +71,7 @@ function batchesOf(readings: readonly Reading[], sensor: SensorReadings, arrived
 			values = 0;
 		}
 		batches.at(-1)!.push(measurement);
-		values += hasRealTimes ? countValues(dated[index]!.reading.value) : 1;
+		values += hasDates ? countValues(dated[index]!.reading.value) : 1;
 	}
 	return batches.map((payload) => ({ event: "measurements_batch", payload }));
 }

@@ -1,4 +1,4 @@
-import { BoundedMap, HOUR_MS, phrase } from "@sensocto/protocol";
+import { BoundedMap, HOUR_MS, phrase, phraseText } from "@sensocto/protocol";
 import { LocalClock } from "../time/local-clock.ts";
 import { inRepeatedHour } from "../time/repeated-hour.ts";
 import type { Readings, SensorReadings } from "./readings.ts";
@@ -19,8 +19,8 @@ const CONFIRM_MS = 60_000;
 /** At the end of summer time, a clock shows the present time of the next zone within this many ms. */
 const EXACT_MS = 5_000;
 
-/** Returns a device's offset from UTC in ms, given how far its newest time is ahead. Null stands for a recording. */
-export type OffsetOf = (device: string, aheadMs: number | null, isNow: boolean) => number;
+/** Returns a device's offset from UTC in ms, given how far its newest time is ahead. Null learns nothing. */
+export type OffsetOf = (device: string, aheadMs: number | null) => number;
 
 /** The time zone state of a device. Offsets and times are in ms. */
 interface DeviceZone {
@@ -32,17 +32,27 @@ interface DeviceZone {
 	since?: number;
 }
 
+/** The learned offsets from UTC in ms, by device. */
+export interface LearnedOffsets {
+	get(device: string): number | undefined;
+	set(device: string, offsetMs: number): unknown;
+}
+
 /** Returns a function that learns the zones of devices from their local times. An unknown zone is UTC. */
-export function timeZones(now: () => number): OffsetOf {
+export function timeZones(now: () => number, learned: LearnedOffsets = new Map()): OffsetOf {
 	const devices = new BoundedMap<string, DeviceZone>(MAX_DEVICES);
-	return (device, aheadMs, isNow) => {
-		if (aheadMs === null) return devices.get(device)?.offset ?? 0;
+	return (device, aheadMs) => {
+		const known = learned.get(device);
+		if (aheadMs === null) return known ?? 0;
 		const zone = ZONES.find((each) => Math.abs(aheadMs - each) < NEAR_MS);
-		const state = devices.get(device) ?? { offset: zone ?? 0 };
+		const last = devices.get(device);
+		// After a restart, or if another node has learned a zone, only the offset is known.
+		const isCurrent = last !== undefined && last.offset === (known ?? 0);
+		const state = isCurrent ? last : { offset: known ?? zone ?? 0, next: known, since: now() };
 		const wasLocal = state.next === state.offset && state.offset !== 0;
 		const isAutumn = wasLocal && Math.abs(aheadMs - state.offset + HOUR_MS) < EXACT_MS;
 		if (zone !== state.next) [state.next, state.since] = [zone, now()];
-		const isConfirmed = isNow || now() - state.since! >= CONFIRM_MS;
+		const isConfirmed = now() - state.since! >= CONFIRM_MS;
 		if (zone !== undefined && (isConfirmed || isAutumn || zone > state.offset)) {
 			state.fallback = isAutumn ? state.offset : undefined;
 			state.offset = zone;
@@ -50,12 +60,13 @@ export function timeZones(now: () => number): OffsetOf {
 			// An offset that puts a sample into the future was learned from a backlog.
 			state.offset = state.fallback ?? Math.max(state.offset, 0);
 		devices.set(device, state);
+		if (state.offset !== (known ?? 0)) learned.set(device, state.offset);
 		return state.offset;
 	};
 }
 
-/** Replaces each date without a zone with an instant. `isOld`: whether a broker may have stored the message. */
-export function placeTimes(sensor: SensorReadings, message: Readings, offsetOf: OffsetOf, isOld: boolean) {
+/** Replaces each date without a zone with an instant. */
+export function placeTimes(sensor: SensorReadings, message: Readings, offsetOf: OffsetOf): void {
 	const { arrived } = message;
 	const local = sensor.readings.filter(({ measurement, time }) => measurement === undefined && isLocal(time));
 	if (local.length === 0) return;
@@ -74,11 +85,12 @@ export function placeTimes(sensor: SensorReadings, message: Readings, offsetOf: 
 		return;
 	}
 	const ahead = [...dates.values()].reduce((a, b) => Math.max(a, b)) - arrived;
-	const isNow = sensor.isLive && !isOld && ahead > ZONES[0]! - HOUR_MS;
-	const offset = offsetOf(sensor.id, sensor.keepsTimes ? null : ahead, isNow);
-	// The arrival time is more precise than a clock with whole seconds.
-	const isArrival = isNow || (sensor.isLive && ahead - offset > -NEAR_MS);
-	for (const reading of local) reading.time = isArrival ? undefined : dates.get(reading.time)! - offset;
+	const before = offsetOf(sensor.id, null);
+	const offset = message.isTable ? before : offsetOf(sensor.id, ahead);
+	for (const reading of local) reading.time = dates.get(reading.time)! - offset;
+	if (offset === 0) return;
 	const zone = `UTC${offset > 0 ? "+" : ""}${offset / HOUR_MS}`;
-	if (offset !== 0 && !isArrival) sensor.misfit(null, phrase`Times without a zone were read as ${zone}.`);
+	const guess = phrase`Times without a zone were read as ${zone}.`;
+	if (offset === before) message.note(phraseText(guess));
+	else sensor.misfit(null, guess);
 }

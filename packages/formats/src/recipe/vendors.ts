@@ -22,8 +22,6 @@ export interface VendorRecipe {
 	readonly time?: {
 		/** The fields that can have the time, best first. */
 		readonly first_of?: readonly string[];
-		/** A `live` device never sends a backlog. A `reliable` one has a correct clock, and uploads backlogs. */
-		readonly clock?: "live" | "reliable";
 	};
 	readonly sensor?: {
 		/** The fields that together identify a device. Each device is a sensor. */
@@ -48,7 +46,7 @@ const HUMIDITY = { type: "humidity" };
 const BATTERY = { type: "battery" };
 
 const TASMOTA_SENSOR: VendorRecipe = {
-	time: { first_of: ["Time"], clock: "live" },
+	time: { first_of: ["Time"] },
 	skip: "Time ?**Unit **_TotalStartTime",
 	columns: {
 		Distance: { unit: "cm" },
@@ -94,7 +92,7 @@ const SHELLY: VendorRecipe = {
 
 const RTL_433: VendorRecipe = {
 	sensor: { fields: ["type", "model", "subtype", "channel", "id"] },
-	time: { first_of: ["time"], clock: "live" },
+	time: { first_of: ["time"] },
 	skip: "time type model subtype channel id mic mod protocol sequence_num message_type",
 };
 
@@ -110,7 +108,7 @@ export const VENDORS = {
 		...TASMOTA_SENSOR,
 		when: { StatusSNS: true },
 		rows: { path: "StatusSNS" },
-		time: { first_of: ["StatusSNS.Time"], clock: "live" },
+		time: { first_of: ["StatusSNS.Time"] },
 	},
 	tasmotaSensor: TASMOTA_SENSOR,
 	tasmotaState: { ...TASMOTA_STATE, skip: "** !POWER !POWER# !POWER## !Dimmer !Wifi !Wifi_Signal" },
@@ -141,7 +139,7 @@ export const VENDORS = {
 	},
 	ownTracks: {
 		when: { _type: ["location"] },
-		time: { first_of: ["tst"], clock: "reliable" },
+		time: { first_of: ["tst"] },
 		skip: "_type _id t tid tst topic created_at conn m bs SSID BSSID inrids",
 		columns: {
 			batt: BATTERY,
@@ -163,25 +161,25 @@ export const VENDORS = {
 		when: { "end_device_ids.device_id": true },
 		rows: { path: "uplink_message.decoded_payload" },
 		sensor: { fields: ["end_device_ids.device_id"] },
-		time: { first_of: ["uplink_message.received_at", "received_at"], clock: "reliable" },
+		time: { first_of: ["uplink_message.received_at", "received_at"] },
 	},
 	chirpStack: {
 		when: { "deviceInfo.devEui": true },
 		rows: { path: "object" },
 		sensor: { fields: ["deviceInfo.devEui"], name_field: "deviceInfo.deviceName" },
-		time: { first_of: ["time"], clock: "reliable" },
+		time: { first_of: ["time"] },
 	},
 	chirpStack3: {
 		when: { applicationID: true, devEUI: true },
 		rows: { path: "object" },
 		sensor: { fields: ["devEUI"], name_field: "deviceName" },
-		time: { first_of: ["publishedAt"], clock: "reliable" },
+		time: { first_of: ["publishedAt"] },
 	},
 	helium: {
 		when: { dev_eui: true, hotspots: true },
 		rows: { path: "decoded.payload" },
 		sensor: { fields: ["dev_eui"], name_field: "name" },
-		time: { first_of: ["reported_at"], clock: "reliable" },
+		time: { first_of: ["reported_at"] },
 	},
 	rtl433: { ...RTL_433, when: { time: true, model: true, id: true } },
 	rtl433Channel: { ...RTL_433, when: { time: true, model: true, channel: true } },
@@ -194,7 +192,7 @@ export const VENDORS = {
 		when: { "data.conditions.0.lsid": true },
 		columns: { "temp temp_in dew_point": { unit: "°F" } },
 	},
-	healthAutoExport: { when: { "data.metrics.0.units": true }, time: { clock: "reliable" } },
+	healthAutoExport: { when: { "data.metrics.0.units": true } },
 	sensorCommunity: {
 		when: { "sensordatavalues.0.value_type": true },
 		skip: "esp8266id",

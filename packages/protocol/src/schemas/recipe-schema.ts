@@ -80,7 +80,9 @@ const timeSchema = z.strictObject({
 	exact: z
 		.boolean()
 		.optional()
-		.describe("In messages, dates are never corrected, and a sample replaces the one with the same time."),
+		.describe(
+			"In messages, dates are no evidence of a wrong clock, and a sample replaces the one with the same time.",
+		),
 });
 
 const sensorSchema = z.strictObject({

@@ -64,6 +64,7 @@ const RELATIVE: Record<string, string> = {
 	sample_edits: "by_ms",
 	sensor_attribute_chunks: "clock_set_ms dt dt_fraction dt_start dt_step",
 	sensor_attribute_rollups: "at first_ms gap_from gap_to hi_ms last_ms lo_ms",
+	sensor_recipes: "learned_offset_ms",
 };
 
 /** Columns that record the times that samples had when they were sent, imported, attached, edited or replaced. */

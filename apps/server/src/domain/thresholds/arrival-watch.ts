@@ -149,7 +149,7 @@ export class ArrivalWatch implements SensorWatcher {
 		this.#change({ countsFrom: arrivedAt + lostMs });
 	}
 
-	sample(attributeId: string, time: number, type?: AttributeType, sample?: Sample): void {
+	sample(attributeId: string, time: number, type: AttributeType, sample: Sample): void {
 		if (attributeId !== this.#attributeId && this.#attributeId !== "") return;
 		const kind = this.#kindOf(type, sample);
 		this.#frame ??= { at: this.#now(), time, kind };
@@ -279,9 +279,9 @@ export class ArrivalWatch implements SensorWatcher {
 	}
 
 	/** Hot path. */
-	#kindOf(type: AttributeType | undefined, sample: Sample | undefined): ArrivalKind {
+	#kindOf(type: AttributeType, sample: Sample): ArrivalKind {
 		const previous = this.#lastLevel;
-		this.#lastLevel = type === undefined ? previous : alarmLevel(type, sample);
+		this.#lastLevel = alarmLevel(type, sample);
 		return kindOf(type, this.#lastLevel, previous);
 	}
 

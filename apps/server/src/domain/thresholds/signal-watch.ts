@@ -28,8 +28,7 @@ import type { Threshold } from "./thresholds.ts";
 /** Maximum time for which the next frame of a backlog is awaited, in ms. */
 const BACKLOG_GAP_MS = 5_000;
 
-/** A level is undefined if the device has repeated its last value. */
-type Samples = { readonly times: number[]; readonly levels: (AlarmLevel | undefined)[] };
+type Samples = { readonly times: number[]; readonly levels: AlarmLevel[] };
 
 /** The circumstances of one evaluation. Times are server times in ms, and the age of each leaves out downtime. */
 export interface Observation {
@@ -93,14 +92,14 @@ export class SignalWatch implements SensorWatcher {
 		const { arrivedAt = 0, ring, type } = (record?.sensor && record.store?.get(this.#attributeId)) ?? {};
 		// The signals of one sensor can have different clocks.
 		this.#offsetMs = ring?.length ? arrivedAt - ring.lastTime : (record?.clockOffsetMs ?? 0);
-		if (ring?.length) this.sample(this.#attributeId, ring.lastTime, type, ring.valueAt(ring.head - 1));
+		if (ring?.length) this.sample(this.#attributeId, ring.lastTime, type!, ring.valueAt(ring.head - 1));
 	}
 
-	sample(attributeId: string, time: number, type?: AttributeType, sample?: Sample, offsetMs?: number): void {
+	sample(attributeId: string, time: number, type: AttributeType, sample: Sample, offsetMs?: number): void {
 		if (attributeId !== this.#attributeId) return;
 		this.#offsetMs = offsetMs ?? this.#offsetMs;
 		this.#isRejected = false;
-		this.#new.levels.push(type && alarmLevel(type, sample));
+		this.#new.levels.push(alarmLevel(type, sample));
 		if (this.#new.times.push(time) === 1) this.#wake();
 	}
 
@@ -205,7 +204,7 @@ export class SignalWatch implements SensorWatcher {
 		this.#isRejected = false;
 		if (times.length > 0) this.#followClock(times, now);
 		for (const [k, level] of levels.entries()) {
-			if (level === undefined || times[k]! < this.#newestTime) continue;
+			if (times[k]! < this.#newestTime) continue;
 			this.#newestTime = times[k]!;
 			this.#skipped = { level, time: this.#newestTime };
 		}
@@ -285,15 +284,14 @@ export class SignalWatch implements SensorWatcher {
 		let newest = -1;
 		let hasValue = false;
 		for (let k = 0; k < levels.length; k++) {
-			const level = levels[k];
+			const level = levels[k]!;
 			const time = times[k]!;
 			const isNewest = time >= this.#newestTime;
-			const unusable = level === undefined ? (this.#obstacle?.reason ?? null) : whyUnusable(level);
+			const unusable = whyUnusable(level);
 			if (isNewest) this.#newestTime = time;
-			hasValue ||=
-				unusable === null || unusable === "no_value" || (unusable === "not_a_number" && !hasLimits);
+			hasValue ||= unusable === null || (unusable === "not_a_number" && !hasLimits);
 			if (isNewest) this.#block(unusable, now);
-			if (level === undefined || unusable !== null) continue;
+			if (unusable !== null) continue;
 			if (isNewest) newest = k;
 			const crossing = runs.add(
 				threshold,

@@ -68,17 +68,6 @@ it("reports a door that stays open without sending, also if the server restarts 
 	expect(cluster.raised).toMatchObject([{ cause: "state", state: "open", value: 1, isLate: false }]);
 });
 
-it("counts a repeated value as data, without ending the alarm of a limit", async () => {
-	const { alarm, clock, cluster } = await watching({ no_data_s: 8 }, 120);
-	for (let wake = 0; wake < 10; wake++) {
-		await clock.advance(5_000);
-		cluster.owner!.live.registry.lookup("tank")!.sensor!.repeat("level", clock.now());
-	}
-	expect(alarm()).toMatchObject({ cause: "value", endedAt: null });
-	await clock.advance(9_000);
-	expect(alarm()).toMatchObject({ cause: "no_data", value: 120 });
-});
-
 const events = ({ posts }: AlarmCluster) => posts.map(({ cause, event }) => `${event} ${cause}`);
 
 it("does not count unknown values as data", async () => {

@@ -46,13 +46,9 @@ const HEARTBEAT = { observedMs: 3 * DAY_MS, maxMs: 3 * HOUR_MS };
 /** Number of intervals that show a pace: fewer if values repeat, because that rules out reports of changes. */
 const EVIDENCE = { repeating: 3, changing: 6 };
 
-/** Returns the kind of an arrival. Without a type, the device has repeated its last value. Hot path. */
-export function kindOf(
-	type: AttributeType | undefined,
-	level: AlarmLevel,
-	previous: AlarmLevel,
-): ArrivalKind {
-	if (type?.delivery === "event") return "event";
+/** Returns the kind of an arrival. Hot path. */
+export function kindOf(type: AttributeType, level: AlarmLevel, previous: AlarmLevel): ArrivalKind {
+	if (type.delivery === "event") return "event";
 	// A motion sensor repeats "on" with each event, so a switch's repetition is no evidence of a schedule.
 	if (typeof level === "string") return level === previous ? "other" : "event";
 	return level !== null && level === previous ? "repeat" : "other";

@@ -10,6 +10,11 @@ export interface UpgradeChange {
 
 /** The changes by kind. The database stores the kinds, so a released one keeps its name. */
 export const UPGRADE_CHANGES = {
+	moved_dates: {
+		summary:
+			"The dates of these sensors were moved to their arrival, and are now stored as the device sends them.",
+		step: "Set the device's clock, or remove the time from its messages.",
+	},
 	single_destination: {
 		summary: phrase`An MQTT state topic that fed two sensors now feeds only the older one, and its alarms have moved there.`,
 		step: phrase`Check the alarms, use the older sensor in rooms, formulas and programs, and delete the other one.`,

@@ -22,6 +22,7 @@ export interface NewestHour {
 export interface NewestSample {
 	series_id: number;
 	at: Date;
+	arrived_at: Date | null;
 	numbers: number[] | null;
 	value: unknown;
 	/** The device's clock state at that time, in ms. See the chunk columns of the same names. */
@@ -44,6 +45,22 @@ export async function newestSamples(
 	}
 }
 
+/** Returns the present sample of each series whose newest one is dated days ahead, and has arrived before it. */
+export async function presentSamples(
+	kysely: Kysely<Schema>,
+	newest: ReadonlyMap<number, NewestSample>,
+): Promise<NewestSample[]> {
+	const ahead = [...newest.values()].filter(({ arrived_at, at }) => +at - +(arrived_at ?? at) > DAY_MS);
+	if (ahead.length === 0) return [];
+	const hours = await hoursBefore(
+		kysely,
+		ahead.map(({ series_id }) => ({ series_id, hour: null })),
+	);
+	return [...(await newestSamples(kysely, hours)).values()].filter(
+		({ arrived_at, series_id }) => arrived_at !== null && arrived_at >= newest.get(series_id)!.arrived_at!,
+	);
+}
+
 /** Returns the ids of the scalar series whose newest sample is a gap, but which have had a number. */
 export async function interruptedSeries(
 	kysely: Kysely<Schema>,
@@ -61,14 +78,14 @@ export async function interruptedSeries(
 	return new Set(rows.map(({ id }) => id));
 }
 
-/** Returns the previous hour of each series that has had samples. */
+/** Returns the previous hour of each series that has had samples. Without an hour, it is the last one until now. */
 async function hoursBefore(kysely: Kysely<Schema>, series: readonly NewestHour[]): Promise<NewestHour[]> {
 	const ids = series.map(({ series_id }) => series_id);
-	const hours = series.map(({ hour }) => hour!.toISOString());
+	const hours = series.map(({ hour }) => hour?.toISOString() ?? null);
 	const { rows } = await sql<NewestHour>`
 		select s.id as series_id, (
 			select max(h.hour) from history_hours h
-			where h.series_id = s.id and h.hour < s.hour and (h.expired_at is null or h.dirty)
+			where h.series_id = s.id and h.hour < coalesce(s.hour, now()) and (h.expired_at is null or h.dirty)
 		) as hour
 		from unnest(${ids}::int[], ${hours}::timestamptz[]) as s (id, hour)`.execute(kysely);
 	return rows;
@@ -95,7 +112,7 @@ async function newestFrom(
 			and t0 >= ${timestamp(day)}::timestamptz and t0 < ${timestamp(day + DAY_MS)}::timestamptz`;
 		const spanMs = sql`(select span_ms from history_hours where series_id = s.id and hour = s.hour)`;
 		const { rows } = await sql<NewestSample>`
-			select s.id as series_id, c.at, c.offset_ms, c.clock_set_ms,
+			select s.id as series_id, c.at, c.arrived_at, c.offset_ms, c.clock_set_ms,
 				case
 					when pg_column_size(c.value) <= ${LIMITS.listedValueBytes} then c.value
 					when jsonb_typeof(c.value) = 'string'
@@ -109,7 +126,7 @@ async function newestFrom(
 				from (select t0 from sensor_attribute_chunks where ${ofDay} order by t0 desc limit ${LATE_CHUNKS}) late
 			) searched
 			cross join lateral (
-				select chunk, offset_ms, clock_set_ms, chunk_samples(chunk) as n, j -> cardinality(dt) - 1 as value,
+				select chunk, arrived_at, offset_ms, clock_set_ms, chunk_samples(chunk) as n, j -> cardinality(dt) - 1 as value,
 					t0 + dt[cardinality(dt)] * interval '1 millisecond' as at, chunk_stride(chunk) as width
 				from sensor_attribute_chunks chunk
 				where ${ofDay} and t0 >= searched.since

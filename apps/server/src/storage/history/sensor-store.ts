@@ -2,7 +2,13 @@ import { LIMITS } from "@sensocto/protocol";
 import { type Kysely, sql } from "kysely";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { Schema } from "../../infrastructure/database/schema.ts";
-import { interruptedSeries, type NewestHour, type NewestSample, newestSamples } from "./newest-samples.ts";
+import {
+	interruptedSeries,
+	type NewestHour,
+	type NewestSample,
+	newestSamples,
+	presentSamples,
+} from "./newest-samples.ts";
 import type { SignalSource } from "./removal/affected-series.ts";
 import type { Provenance } from "./tables.ts";
 import { storable } from "./write/describe-sensors.ts";
@@ -25,6 +31,8 @@ export interface StoredAttribute {
 	 * string is truncated, and any other large value is null.
 	 */
 	last: { timestamp: number; sample: unknown } | null;
+	/** The latest date in ms, if that is in the future and the newest sample has arrived since. */
+	futureMs?: number;
 	/** Set if the newest sample is a gap after earlier numbers. */
 	isInterrupted?: true;
 }
@@ -63,6 +71,8 @@ interface DescribedAttribute extends NewestHour {
 
 interface AttributeRow extends DescribedAttribute {
 	newest: NewestSample | undefined;
+	/** The sample with the latest date. */
+	latest: NewestSample | undefined;
 	isInterrupted: boolean;
 }
 
@@ -189,7 +199,9 @@ export class SensorStore {
 			) h on true
 			where a.place <= ${LIMITS.attributesPerSensor}
 			order by a.sensor_id, a.created_at, a.series_id`.execute(kysely);
-		const newest = await newestSamples(kysely, rows);
+		const latest = await newestSamples(kysely, rows);
+		const newest = new Map(latest);
+		for (const sample of await presentSamples(kysely, latest)) newest.set(sample.series_id, sample);
 		// A derived signal can be unknown for hours, and no device's value can change its type.
 		const measured = rows.filter(({ provenance }) => provenance !== "derived");
 		const interrupted = await interruptedSeries(
@@ -199,6 +211,7 @@ export class SensorStore {
 		return rows.map((row) => ({
 			...row,
 			newest: newest.get(row.series_id),
+			latest: latest.get(row.series_id),
 			isInterrupted: interrupted.has(row.series_id),
 		}));
 	}
@@ -226,7 +239,8 @@ type SensorQuery = ReturnType<typeof sensorQuery>;
 /** Returns the clock state stored with a sensor's newest sample. */
 function clockOf(rows: readonly AttributeRow[]): Pick<StoredSensor, "clockOffsetMs" | "clockSetMs"> {
 	const samples = rows.flatMap(({ newest }) => newest ?? []);
-	const newest = samples.toSorted((a, b) => b.at.getTime() - a.at.getTime())[0];
+	const shownAt = ({ at, offset_ms }: NewestSample): number => at.getTime() + (offset_ms ?? 0);
+	const newest = samples.toSorted((a, b) => shownAt(b) - shownAt(a))[0];
 	return { clockOffsetMs: newest?.offset_ms ?? null, clockSetMs: newest?.clock_set_ms ?? null };
 }
 
@@ -243,6 +257,7 @@ function toAttribute(row: AttributeRow): StoredAttribute {
 		precision: row.value_kind === "jsonb" ? "json" : row.value_kind === "float4" ? 32 : 64,
 		stride: row.stride,
 		last: row.newest ? { timestamp: row.newest.at.getTime(), sample: sampleOf(row, row.newest) } : null,
+		...(row.latest !== row.newest && { futureMs: row.latest!.at.getTime() }),
 		...(row.isInterrupted && { isInterrupted: true }),
 	};
 }

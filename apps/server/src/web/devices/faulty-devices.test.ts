@@ -207,10 +207,18 @@ const RECORDED = new Map<string, object>(
 		.map(({ name, ...result }) => [name, result]),
 );
 
+const keptAt = (skewMs: number) => ({
+	times: range(5).map((n) => skewMs + n * 1_000),
+	offsetMs: -skewMs,
+	setMs: null,
+});
+
 /** The results that differ from those of version 1.2 on purpose. */
 const CORRECTED: Record<string, object> = {
-	// One old date cannot be distinguished from a backlog. The second sample proves that the device is live.
-	"a clock that is three days behind": { times: [-3 * DAY_MS, 1_000, 2_000, 3_000, 4_000] },
+	// A plausible date is stored as sent.
+	"a clock that is three days ahead": keptAt(3 * DAY_MS),
+	"a clock that is three days behind": keptAt(-3 * DAY_MS),
+	"a Tasmota plug east of UTC": { times: [0, 1_000, 3_000], offsetMs: 0 },
 	// Old samples are no evidence of a slow clock, and do not replace the newest value.
 	"uptimes until NTP has answered": { newest: 2, offsetMs: 0 },
 	"the retained reading of a dead plug": { offsetMs: 0 },

@@ -124,11 +124,6 @@ export class SensorAdapter implements ChannelSocket {
 		return Object.assign({}, ...replies, counts);
 	}
 
-	/** See {@link Channel.repeat}. */
-	repeat(name: string): void {
-		this.#channel!.repeat?.(name);
-	}
-
 	/** Leaves the channel after the device has disconnected. */
 	close(): void {
 		if (this.#closed) return;

@@ -250,6 +250,7 @@ export class MqttConnection {
 		this.#sensors = new MqttSensors({
 			join: reportingJoin(this.#context, (id, isOwn) => subscriptions.setOwn(id, isOwn)),
 			identity,
+			replays: isBridge(packet),
 			payloads: this.#context.payloads,
 			notify: (topic, message) => subscriptions.notify(topic, message),
 		});
@@ -358,4 +359,9 @@ export class MqttConnection {
 		const silent = (): unknown => (this.#isWorking ? this.#resetKeepAlive() : this.#socket.destroy());
 		this.#silence = clock.setTimeout(silent, this.#keepAliveMs);
 	}
+}
+
+/** A bridge sets a flag in the protocol version. MQTT 5 has none, so there only Mosquitto's notification identifies it. */
+function isBridge(packet: IConnectPacket): boolean {
+	return "bridgeMode" in packet || packet.will?.topic.startsWith("$SYS/broker/connection/") === true;
 }

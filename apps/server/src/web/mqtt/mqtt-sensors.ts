@@ -31,8 +31,8 @@ export interface MqttSensorsContext {
 	readonly payloads: Pick<PayloadsPart, "reader">;
 	/** The connected client's identity. */
 	readonly identity: Identity;
-	/** Whether the connection leads to a broker, where the retain flag marks a stored message. */
-	readonly isBroker?: boolean;
+	/** Whether the peer is a broker or its bridge, which replays the retained messages that it has stored. */
+	readonly replays?: boolean;
 	/** Publishes a message to the device on one of the server's topics. */
 	notify(topic: string, message: object): void;
 }
@@ -74,15 +74,15 @@ export class MqttSensors {
 	/**
 	 * Ingests a published message.
 	 *
-	 * The first retained message on a topic is the device's last known value. It is not stored again if the sensor
-	 * already has it. Later ones are new samples, because many devices set the flag on everything that they publish.
+	 * A device's own message is always a sample. From a broker or bridge, the first retained message on a topic is only the
+	 * device's last known value, which is not stored again. Later ones are samples, because a bridge passes the flag on.
 	 *
 	 * @throws SensoctoError the first rejection, after all of the message's sensors were tried
 	 */
 	async take({ payload, retain = false, topic }: MqttMessage): Promise<void> {
 		const { identity: sender, payloads } = this.#context;
 		const declared = (sensorId: string, name: string) => this.#declared(sensorId, name);
-		const key = retain ? hash("sha1", topic, "base64") : undefined;
+		const key = retain && this.#context.replays ? hash("sha1", topic, "base64") : undefined;
 		const mayRepeat = key !== undefined && !this.#retained.has(key);
 		const message = await payloads.reader.read(
 			{ sender, topic, payload, declared },
@@ -96,7 +96,7 @@ export class MqttSensors {
 			problem === undefined ? [] : [new SensoctoError(problem.code, problem.details)];
 		for (const readings of message.sensors) {
 			if (isCopy && this.#sensors.get(readings.id)?.hasOriginals) continue;
-			const { confirmed, events, gateway, id, isRepeated, timeSource } = readings;
+			const { events, gateway, id, isRepeated, timeSource } = readings;
 			// A retained value can be older than the last will that arrived before it.
 			const staysOffline = mayRepeat && (this.#offline.has(id) || this.#offline.has(gateway ?? id));
 			if (isRepeated && staysOffline) continue;
@@ -107,7 +107,6 @@ export class MqttSensors {
 					await message.deliver(readings, () =>
 						sensor.line.takeAll(withoutRepetitions(sensor, events), timeSource, readings.keepsTexts),
 					);
-				else if (!this.#context.isBroker) for (const name of confirmed) sensor.line.repeat(name);
 				if (staysOffline) this.#setOnline(id, false);
 			} catch (error) {
 				refusals.push(error);

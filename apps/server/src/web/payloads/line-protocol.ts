@@ -89,7 +89,6 @@ export function readLineProtocol(
 		}
 		const sensor = sensorId === "" ? seriesSensor(point, message) : message.sensor(sensorId);
 		sensor.keepsTexts = true;
-		sensor.keepsTimes = true;
 		sensor.hasPoints = true;
 		const scope = flattener.scope(sensor, { parent: undefined, key: index });
 		const add = sensorId === "" ? addFields : addPoint;

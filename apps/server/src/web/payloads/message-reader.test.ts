@@ -1,5 +1,5 @@
 import { gzipSync } from "node:zlib";
-import { NEW_SENSOR } from "@sensocto/formats/messages";
+import { NEW_SENSOR, timeZones } from "@sensocto/formats/messages";
 import { CATALOGUE, NUMERIC, OTHER_NUMBER, STRUCTURED } from "@sensocto/protocol";
 import { FakeClock } from "@sensocto/testkit";
 import { expect, it } from "vitest";
@@ -31,7 +31,9 @@ async function readAll(messages: readonly Message[], encode: (text: string) => B
 		scale: 2,
 		offset: 0,
 	};
+	const zones = timeZones(() => NOW);
 	const reader = new MessageReader({
+		zonesOf: () => zones,
 		clock,
 		unrecognised,
 		recipesOf: () => ({ setup: () => NEW_SENSOR, extend: () => {}, record: () => {} }),
@@ -67,7 +69,7 @@ it.each<[string, Message[], string]>([
 	[
 		"a table",
 		[["t", "time,a\n2026-01-01T00:00:00Z,1\n2026-01-02T00:00:00Z,2", ANY]],
-		'"timeSource":"recording"',
+		'"timeSource":{"kind":"message"',
 	],
 	["a known attribute", [["t", '{"stored":{"a":1},"other":{"a":1,"b":"text"}}', ANY]], '"stored":{"a":1}'],
 	["a partly invalid message", [["t", "m a=1\nnonsense", { kind: "lines", precision: "s" }]], "in line 2"],
@@ -92,8 +94,12 @@ it.each<[string, Message[], string]>([
 ])("reads %s on a worker thread as on the main thread", async (_, messages, expected) => {
 	const inline = await readAll(messages, (text) => Buffer.from(text));
 	expect(JSON.stringify(inline)).toContain(expected);
-	expect(await readAll(messages, (text) => Buffer.from(text + PADDING))).toEqual(inline);
-	expect(await readAll(messages, (text) => gzipSync(text + PADDING))).toEqual(inline);
+	// The padding changes the checksum of the request.
+	const exceptChecksum = (read: unknown) => JSON.stringify(read).replace(/"checksum":\d+/g, "");
+	for (const pack of [(text: string) => Buffer.from(text), gzipSync])
+		expect(exceptChecksum(await readAll(messages, (text) => pack(text + PADDING)))).toBe(
+			exceptChecksum(inline),
+		);
 });
 
 it("splits large values with one time into one event each, so that they are stored in separate turns", async () => {

@@ -1,4 +1,3 @@
-import { hash } from "node:crypto";
 import { deserialize, serialize } from "node:v8";
 import { crc32 } from "node:zlib";
 import { choosesRows } from "@sensocto/formats";
@@ -10,7 +9,7 @@ import type {
 	SensorSetup,
 	SetupOf,
 } from "@sensocto/formats/messages";
-import { type OffsetOf, placeTimes, timeZones, tooLarge } from "@sensocto/formats/messages";
+import { type OffsetOf, placeTimes, readDate, tooLarge } from "@sensocto/formats/messages";
 import {
 	CATALOGUE,
 	formatPath,
@@ -66,8 +65,6 @@ export interface SensorPart<Events = Iterable<SensorEvent>>
 	extends Pick<SensorReadings, "addition" | "misfits" | "count" | "gateway" | "id" | "keepsTexts" | "name"> {
 	readonly timeSource: TimeSource;
 	readonly isRepeated: boolean;
-	/** The signals that a repetition confirms. A value with a time says nothing about the present. */
-	readonly confirmed: readonly string[];
 	readonly events: Events;
 }
 
@@ -106,24 +103,21 @@ function read(
 	});
 	const { ignored, notes, problem, unread } = message;
 	const sensors = message.sensors.map((sensor) => {
-		placeTimes(sensor, message, offsetOf, format.kind === "mqtt" && format.mayRepeat);
-		sensor.keepsTimes ||= format.kind === "mqtt" && format.retain;
+		placeTimes(sensor, message, offsetOf);
 		if (!sensor.isDivided && sensor.count > 0 && choosesRows(sensor.recipe))
 			sensor.misfit(null, phrase`Only the recipe's columns and zone apply to messages in this format.`);
 		const { addition, misfits, count, gateway, id, name } = sensor;
 		const isRepeated = format.kind === "mqtt" && format.mayRepeat && isRepetition(sensor, message);
-		const confirmed = isRepeated ? sensor.readings.flatMap((each) => (each.time ? [] : each.name)) : [];
 		return {
 			addition,
 			misfits,
-			confirmed,
 			count,
 			gateway,
 			id,
 			isRepeated,
 			keepsTexts: sensor.keepsTexts,
 			name,
-			timeSource: timeSourceOf(sensor, checksumOf),
+			timeSource: timeSourceOf(sensor, message.arrived, checksumOf),
 			events: sensor.events(),
 		};
 	});
@@ -140,12 +134,15 @@ function read(
 }
 
 function timeSourceOf(
-	{ hasExactTimes, hasPoints, isRecording, recipe }: SensorReadings,
+	{ hasExactTimes, hasPoints, readings, recipe }: SensorReadings,
+	arrived: number,
 	checksumOf: () => number,
 ): TimeSource {
 	if (hasExactTimes) return "exact";
-	if (!isRecording) return "stream";
-	return hasPoints ? { checksum: checksumOf(), replacesNewest: !recipe.keep_late_lines } : "recording";
+	if (readings.length > 0 && readings.every(({ time }) => time === undefined)) return "arrival";
+	if (!hasPoints || !readings.some(({ time }) => readDate(time, arrived) !== undefined))
+		return { kind: "message", checksum: checksumOf() };
+	return { kind: "lines", checksum: checksumOf(), replacesNewest: !recipe.keep_late_lines };
 }
 
 interface Job {
@@ -256,12 +253,12 @@ export interface MessageReaderContext extends InboxContext {
 	readonly clock: Clock;
 	readonly announcements: Announcements;
 	readonly recipesOf: (sender: Identity) => SenderRecipes;
+	readonly zonesOf: (sender: Identity) => OffsetOf;
 }
 
 /** Reads the messages of HTTP and MQTT devices. Large ones are read on worker threads, where their senders take turns. */
 export class MessageReader {
 	readonly #context: MessageReaderContext;
-	readonly #zones = timeZones(() => this.#context.clock.now());
 
 	constructor(context: MessageReaderContext) {
 		this.#context = context;
@@ -291,7 +288,7 @@ export class MessageReader {
 			at,
 			unrecognised,
 			setupOf: recipes.setup,
-			offsetOf: (id, ...rest) => this.#zones(hash("sha1", `${owner} ${id}`), ...rest),
+			offsetOf: this.#context.zonesOf(sender),
 			announced: {
 				on: (each) => announcements.on(owner, each),
 				set: (each, entities) => announcements.set(owner, each, entities),
@@ -322,7 +319,7 @@ export class MessageReader {
 			at,
 			unrecognised: new UnrecognisedMessages(),
 			setupOf: (id) => (id === sensorId ? setup : recipesOf(sender).setup(id)),
-			offsetOf: (id) => this.#zones(hash("sha1", `${owner} ${id}`), null, false),
+			offsetOf: (id) => this.#context.zonesOf(sender)(id, null),
 			announced: {
 				on: (each) => announcements.on(owner, each),
 				set: () => false,

@@ -1,3 +1,4 @@
+import { timeZones } from "@sensocto/formats/messages";
 import type { Scope } from "@sensocto/supervision";
 import type { AccountsPart } from "../../accounts/part.ts";
 import type { ScaleChanges } from "../../domain/repairs/scale-changes.ts";
@@ -6,11 +7,13 @@ import type { SensorsPart } from "../../domain/sensors/part.ts";
 import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { withTimeout } from "../../infrastructure/or-aborted.ts";
 import { type Base, worker } from "../../part.ts";
+import { may } from "../../policy/may.ts";
 import type { HistoryPart } from "../../storage/history/part.ts";
 import { AnnouncementStore } from "./announcement-store.ts";
 import { Announcements } from "./announcements.ts";
 import { recipeExchange } from "./device-recipes.ts";
 import { knownAttributes } from "./known-attributes.ts";
+import { LearnedZones } from "./learned-zones.ts";
 import { Mappings } from "./mappings.ts";
 import { MessageReader } from "./message-reader.ts";
 import { RecentMessages } from "./recent-messages.ts";
@@ -44,6 +47,8 @@ export function payloadsPart(
 	const announcements = new Announcements((owner, topic) => unrecognised.remove(owner, topic));
 	const announcementStore = new AnnouncementStore(announcements, database.ref, log);
 	const recipes = new Recipes(database.ref, database.gate, log, (id) => !ownership.resource(id).isNew);
+	const zones = new LearnedZones(database.ref, log, (id) => !ownership.resource(id).isNew);
+	const offsetOf = timeZones(() => clock.now(), zones);
 	const recent = new RecentMessages();
 	const shared = { given, ownership, recent, recipes, registry, idResolver };
 	const reader = new MessageReader({
@@ -52,6 +57,10 @@ export function payloadsPart(
 		mappings,
 		unrecognised,
 		recipesOf: (who) => senderRecipes(shared, who),
+		zonesOf: (who) => (sentId, aheadMs) => {
+			const sensor = ownership.resource(idResolver.resolveForFeeding(who, sentId));
+			return may(who, "feed", sensor) ? offsetOf(sensor.id, aheadMs) : 0;
+		},
 		attributesOf: (who) => knownAttributes(sensorIndex, who),
 	});
 	const scales = new SignalScales({
@@ -77,12 +86,13 @@ export function payloadsPart(
 	sensorIndex.sources.onDeleted(({ sensorId }) => recent.erase(sensorId));
 	ownership.onPurged((sensorId) => {
 		recipes.forget(sensorId);
+		zones.forget(sensorId);
 		recent.erase(sensorId);
 		void retries.run(`reload the device formats of sensor ${sensorId}`, () => reloadAfterPurge(sensorId));
 	});
-	const pendingWrites = [recipes.unsaved, announcementStore.unsaved];
+	const pendingWrites = [recipes.unsaved, zones.unsaved, announcementStore.unsaved];
 	const start = async (scope: Scope): Promise<void> => {
-		await Promise.all([mappings.load(), recipes.load(), load()]);
+		await Promise.all([mappings.load(), recipes.load(), zones.load(), load()]);
 		for (const writes of pendingWrites) writes.start(scope);
 		scope.every(EXPIRE_MS, () => {
 			unrecognised.expire(clock.now());
@@ -102,7 +112,9 @@ export function payloadsPart(
 			caches: {
 				message_mappings: (ids) => mappings.load(ids),
 				announcements: load,
-				sensor_recipes: (ids) => recipes.load(ids),
+				sensor_recipes: async (ids) => {
+					await Promise.all([recipes.load(ids), zones.load(ids)]);
+				},
 			},
 			resources: {
 				message_mappings: {

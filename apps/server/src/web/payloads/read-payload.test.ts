@@ -313,11 +313,10 @@ describe("the device's time", () => {
 		expect(message.unread).toMatchObject([{ path: { key: "time" }, value: "16:35" }]);
 	});
 
-	it("orders a batch, and marks a long backlog as a recording", () => {
+	it("orders a batch", () => {
 		const backlog = (seconds: number) =>
 			read([0, seconds].map((age) => ({ ts: S - age, a: age }))).sensor("s");
 		expect(backlog(60).events()).toEqual(batch(of("a", 60, S - 60), of("a", 0, S)));
-		expect([backlog(60).isRecording, backlog(7_200).isRecording]).toEqual([false, true]);
 	});
 });
 
@@ -357,7 +356,6 @@ describe("presets", () => {
 			's position={"latitude":1,"longitude":2} @-259200',
 			"s vel=36 km/h @-259200",
 		]);
-		expect(message.sensor("s").isRecording).toBe(true);
 		expect(values({ _type: "waypoint", ...place })).toBe("");
 	});
 

@@ -24,5 +24,5 @@ export function readPayload(text: string, message: Readings, target: Target): vo
 		message.note(`Cells without a column name were not stored, first in row ${longRow}.`);
 	if (skippedLine !== undefined)
 		message.note(`Lines without readable values were not stored, first line ${skippedLine}.`);
-	for (const sensor of message.sensors) sensor.keepsTimes = true;
+	message.isTable = true;
 }

@@ -60,10 +60,6 @@ describe("a sensor's readings", () => {
 		).toEqual(["soon", 5]);
 	});
 
-	it("are a recording if they come from a table with dates", () => {
-		expect(read(`time,a\n${NOW},1`).sensor("s").isRecording).toBe(true);
-	});
-
 	it("keep the order and the extra fields of measurements in the channel's format", () => {
 		const payload = [NOW, NOW - 1].map((timestamp) => ({ attribute_id: "a", payload: 1, timestamp, seq: 7 }));
 		expect(read(payload).sensor("s").events()).toEqual([{ event: "measurements_batch", payload }]);

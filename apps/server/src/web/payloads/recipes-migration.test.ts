@@ -14,7 +14,7 @@ it("stores the rules of 1.1 for the sensors that have no recipe at the upgrade",
 			select gen_random_uuid(), id, id, 'probe', 'real' from unnest(array['with', 'without']) id;
 		insert into sensor_recipes values ('with', '{"version": 1, "rules": "1.3", "columns": {}}')`);
 	await migrate(kysely, MIGRATIONS);
-	expect((await pool.query("select * from sensor_recipes order by sensor_id")).rows).toEqual([
+	expect((await pool.query("select sensor_id, recipe from sensor_recipes order by sensor_id")).rows).toEqual([
 		{ sensor_id: "with", recipe: { version: 1, rules: "1.3", columns: {} } },
 		{ sensor_id: "without", recipe: { version: 1, rules: "1.1" } },
 	]);

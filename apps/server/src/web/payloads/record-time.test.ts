@@ -9,10 +9,10 @@ it.each([
 	[EARLIEST, EARLIEST],
 	[EARLIEST / 1_000, EARLIEST],
 	[EARLIEST / 1_000 - 1, undefined],
-	[(NOW + DAY_MS) / 1_000 - 1, NOW + DAY_MS - 1_000],
-	[(NOW + DAY_MS) / 1_000, undefined],
+	[(NOW + 730 * DAY_MS) / 1_000 - 1, NOW + 730 * DAY_MS - 1_000],
+	[(NOW + 730 * DAY_MS) / 1_000, undefined],
 	["2027/01/15 08:00:00 UTC", NOW],
-])("readDate accepts dates from 2010, and seconds until tomorrow: %s", (value, expected) => {
+])("readDate accepts dates from 2010, and seconds up to two years ahead: %s", (value, expected) => {
 	expect(readDate(value, NOW)).toBe(expected);
 });
 

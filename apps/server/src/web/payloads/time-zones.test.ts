@@ -4,9 +4,9 @@ import { readPayload } from "./read-payload.ts";
 import { NOW } from "./testing.ts";
 
 /** Returns a function that sends readings of these ages, and returns the ages at which they are stored. Times are in s. */
-function device() {
+function device(learned = new Map<string, number>()) {
 	let now = NOW;
-	const offsetOf = timeZones(() => now);
+	const offsetOf = timeZones(() => now, learned);
 	return (hours: number, ages: readonly number[], at = 0, key = "time") => {
 		now = NOW + at * 1_000;
 		const rows = ages.map((age) => ({
@@ -16,7 +16,7 @@ function device() {
 		const message = new Readings(now, () => undefined);
 		readPayload(JSON.stringify(rows.length === 1 ? rows[0] : rows), message, { sensorId: "s" });
 		const sensor = message.sensor("s");
-		placeTimes(sensor, message, offsetOf, false);
+		placeTimes(sensor, message, offsetOf);
 		return sensor.readings.map(({ time }) => (now - (time as number)) / 1_000);
 	};
 }
@@ -56,4 +56,13 @@ it("does not keep a zone that the start of a backlog has suggested", () => {
 
 it("reads a field that is named after UTC as UTC", () => {
 	expect(device()(0, [3_600], 0, "time_utc")).toEqual([3_600]);
+});
+
+it("applies a learned zone to a backlog after a restart, and still follows summer time", () => {
+	const learned = new Map<string, number>();
+	device(learned)(2, [0]);
+	expect(device(learned)(2, [7_200], 10)).toEqual([7_200]);
+	expect(device(learned)(1, [1], 20)).toEqual([1]);
+	expect(device(learned)(1, [900], 30)).toEqual([900]);
+	expect(device(learned)(2, [1], 40)).toEqual([1]);
 });

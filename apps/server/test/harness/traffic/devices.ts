@@ -50,8 +50,8 @@ const CLOCKS: Record<string, Clock> = {
 		stamp: (ms) => seconds(NOW + ms + 2 * HOUR_MS),
 		keptMs: 2 * HOUR_MS,
 	},
-	"a clock that is three days ahead": { stamp: (ms) => NOW + ms + 3 * DAY_MS },
-	"a clock that is three days behind": { stamp: (ms) => NOW + ms - 3 * DAY_MS, unclear: 4 },
+	"a clock that is three days ahead": { stamp: (ms) => NOW + ms + 3 * DAY_MS, keptMs: 3 * DAY_MS },
+	"a clock that is three days behind": { stamp: (ms) => NOW + ms - 3 * DAY_MS, keptMs: -3 * DAY_MS },
 	"a clock that starts in 2000": { stamp: (ms) => Date.UTC(2000, 0) + ms },
 	"an uptime": { stamp: (ms) => 4_000 + ms },
 	"an uptime in seconds": { stamp: (ms) => 4 + seconds(ms) },
@@ -106,12 +106,6 @@ export function generateTraffic(rng: SeededRng): Traffic {
 	const stepMs = rng.pick([250, 1_000, 6_000, 5 * MINUTE_MS]);
 	const size = clockName === "a board that sleeps" ? 1 : rng.pick([1, 1, 3, 40]);
 	const isSwitch = rng.chance(0.3);
-	// No server can distinguish these from the uploads of a correct clock, and version 1.2 has shifted both.
-	const looksLikeUpload = 2 * size * stepMs > HOUR_MS || habitName === "with overlapping windows";
-	if (clockName === "a clock that is three days behind" && looksLikeUpload) return generateTraffic(rng);
-	// These are the points of a forecast, which keep their dates.
-	const isForecast = wayName === "line protocol" && size * stepMs > HOUR_MS;
-	if (clockName === "a clock that is three days ahead" && isForecast) return generateTraffic(rng);
 	const readings = Array.from({ length: 16 * size }, (_, k): Reading => {
 		const elapsedMs = k * stepMs;
 		return { time: NOW + elapsedMs, timestamp: stamp(elapsedMs, rng), value: isSwitch ? k % 2 : k };

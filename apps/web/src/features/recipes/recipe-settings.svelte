@@ -158,7 +158,7 @@ function localText(ms: number | undefined): string {
 				checked={time.exact}
 				onchange={(event) => setTime({ exact: event.currentTarget.checked || undefined })}
 			>
-			Exact timestamps: never shift them, and replace a sample that has the same time
+			Exact timestamps: infer no clock offset, and replace a sample that has the same time
 		</label>
 	{/if}
 </fieldset>

@@ -6,8 +6,6 @@ import { duration } from "../../text/duration.ts";
 export function timeCorrectionText({ by_ms, reason }: TimeCorrection): string {
 	if (by_ms === null) return "Times corrected: heartbeats with one timestamp are spaced by their intervals";
 	const span = duration(Math.abs(by_ms));
-	if (reason === "clock_ahead") return `Times corrected: the device's clock is ${span} ahead`;
-	if (reason === "clock_behind") return `Times corrected: the device's clock is ${span} behind`;
 	if (reason === "same_timestamp")
 		return `Times corrected: samples with one timestamp are spaced by up to ${span}`;
 	const start = dateTimeText(by_ms);

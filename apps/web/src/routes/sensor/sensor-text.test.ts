@@ -14,8 +14,7 @@ describe("sensor labels", () => {
 	it("reports that the server corrected a clock, and why", () => {
 		const texts = (clock_set_ms: number) => timeCorrectionsOf({ clock_set_ms }).map(timeCorrectionText);
 		expect(texts(0)).toEqual([]);
-		expect(texts(3 * 86_400_000)).toEqual(["Times corrected: the device's clock is 3 d behind"]);
-		expect(texts(-400 * 86_400_000)).toEqual(["Times corrected: the device's clock is 400 d ahead"]);
+		expect(texts(3 * 86_400_000)).toEqual([]);
 		expect(texts(1_797_570_429_250)[0]).toMatch(/the device sends no date, so its clock counts from .*2026/);
 	});
 

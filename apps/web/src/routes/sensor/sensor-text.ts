@@ -42,8 +42,7 @@ export function timeCorrectionsOf(
 	const { clock_set_ms: by_ms, time_corrections } = sensor;
 	if (time_corrections !== undefined || !by_ms) return time_corrections ?? [];
 	// A clock without a date is behind by decades.
-	if (by_ms > YEAR_MS) return [{ reason: "no_date", by_ms }];
-	return [{ reason: by_ms > 0 ? "clock_behind" : "clock_ahead", by_ms }];
+	return by_ms > YEAR_MS ? [{ reason: "no_date", by_ms }] : [];
 }
 
 /** Describes the offset between device and server clocks. */

@@ -35,10 +35,8 @@ export const attributeSummarySchema = z.object({
 /** A difference between the timestamps that a device sends and the times of its stored samples. */
 export const timeCorrectionSchema = z.object({
 	reason: z
-		.enum(["no_date", "clock_ahead", "clock_behind", "same_timestamp"])
-		.describe(
-			"The device sends an uptime or a date before 2010, its clock is off by days, or several samples had one timestamp.",
-		),
+		.enum(["no_date", "same_timestamp"])
+		.describe("The device sends an uptime or a date before 2010, or several samples had one timestamp."),
 	by_ms: z
 		.number()
 		.nullable()

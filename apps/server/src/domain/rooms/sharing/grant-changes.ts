@@ -32,7 +32,9 @@ export function settle(sharing: Sharing, now: Moment, roomDeletedAt: number | nu
 		const until = Math.min(now.serverMs, sharing.leftAt ?? Infinity, roomDeletedAt ?? Infinity);
 		return followClock(interrupt(sharing, until, now), now);
 	}
-	if (!isActive(sharing) || openGrant(sharing) !== undefined) return sharing;
+	if (!isActive(sharing)) return sharing;
+	if (openGrant(sharing) !== undefined)
+		return startsInFuture(sharing, now) ? startNow(sharing, now) : sharing;
 	// A device can upload samples from a stop later, which also distorts the estimate of its clock offset.
 	const stopEnd = sharing.wasStopped ? Math.floor(now.serverMs - Math.max(now.offsetMs, 0)) : -Infinity;
 	const grant: Grant = {
@@ -41,9 +43,26 @@ export function settle(sharing: Sharing, now: Moment, roomDeletedAt: number | nu
 		until: null,
 		deviceFrom: now.nextDeviceMs === null ? null : Math.max(now.nextDeviceMs, stopEnd),
 		deviceUntil: null,
-		...(sharing.wasStopped && now.future !== undefined && { except: now.future }),
+		...(now.future !== undefined && { except: now.future }),
 	};
 	return { ...sharing, grants: [...sharing.grants, grant].slice(-MAX_GRANTS) };
+}
+
+/** Whether the open grant starts at a time of a clock that was ahead, and that is now correct. */
+export function startsInFuture(sharing: Sharing, now: Pick<Moment, "provenOffsetMs" | "serverMs">): boolean {
+	const isCorrect = now.provenOffsetMs !== null && Math.abs(now.provenOffsetMs) < JITTER_MS;
+	return isCorrect && (openGrant(sharing)?.deviceFrom ?? 0) > now.serverMs + NOTICE_MS;
+}
+
+/** Lets the open grant cover new samples again. The samples that the clock has dated in the future before it stay hidden. */
+function startNow(sharing: Sharing, { future, serverMs }: Moment): Sharing {
+	const open = openGrant(sharing)!;
+	if (future === undefined) return sharing;
+	const except = {
+		from: Math.min(future.from, open.except?.from ?? Infinity),
+		to: Math.max(open.deviceFrom! - 1, open.except?.to ?? -Infinity),
+	};
+	return { ...sharing, grants: sharing.grants.with(-1, { ...open, deviceFrom: serverMs, except }) };
 }
 
 /**

@@ -9,7 +9,7 @@ import type { ChangeWithGrants, Ownership } from "../../sensor-index/ownership.t
 import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 import type { Room, RoomEvent } from "../room.ts";
 import type { RoomStore } from "../room-store.ts";
-import { changePublic, followClock, settle } from "./grant-changes.ts";
+import { changePublic, followClock, settle, startsInFuture } from "./grant-changes.ts";
 import { afterEvent, type GrantEvent } from "./grant-events.ts";
 import type { GrantRows, SensorTransaction } from "./grant-rows.ts";
 import { type Moment, type MomentContext, momentOf } from "./moment.ts";
@@ -97,13 +97,15 @@ export class GrantStore {
 		);
 	}
 
-	/** Keeps the samples of a stopped sensor out of its closed grants, after its device's clock was set. */
+	/** Keeps a sensor's new samples out of its closed grants and within its open ones, after its device's clock was set. */
 	async clockSet({ clock: deviceClock, id }: SensorRecord): Promise<void> {
 		const { clock, ownership } = this.#context;
 		const { publicSharing, rooms } = ownership.resource(id);
 		const now = { serverMs: clock.now(), provenOffsetMs: deviceClock?.provenOffsetMs ?? null };
 		const all = [publicSharing, ...Array.from(rooms, ([, sharing]) => sharing)];
-		if (all.every((sharing) => sharing === undefined || followClock(sharing, now) === sharing)) return;
+		const isAffected = (each: Sharing): boolean =>
+			followClock(each, now) !== each || startsInFuture(each, now);
+		if (!all.some((sharing) => sharing !== undefined && isAffected(sharing))) return;
 		// Any change of a sensor settles all of its grants.
 		await ownership.change(id, {});
 	}

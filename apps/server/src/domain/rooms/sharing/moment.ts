@@ -40,7 +40,8 @@ export async function momentOf(context: MomentContext, sensorId: string): Promis
 	const add = (attributeId: string, time = Number.NEGATIVE_INFINITY): void => {
 		if (time > (newest.get(attributeId) ?? Number.NEGATIVE_INFINITY)) newest.set(attributeId, time);
 	};
-	for (const { attributeId, last } of saved?.[0]?.attributes ?? []) add(attributeId, last?.timestamp);
+	for (const { attributeId, futureMs, last } of saved?.[0]?.attributes ?? [])
+		add(attributeId, futureMs ?? last?.timestamp);
 	for (const { id, ring } of record?.store?.values() ?? []) if (ring.length > 0) add(id, ring.lastTime);
 	for (const each of record?.lastSummary?.attributes ?? [])
 		add(each.attribute_id, each.last_value?.timestamp);

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { DeviceClock } from "./device-clock.ts";
+import type { TimeSource } from "./sample-clock.ts";
 
 const NOW = Date.UTC(2026, 11, 18, 5);
 const HOUR_MS = 3_600_000;
@@ -22,6 +23,10 @@ describe("DeviceClock", () => {
 		["right", 0],
 		["ahead by hours", 14 * HOUR_MS],
 		["behind by hours", -14 * HOUR_MS],
+		["ahead by days", 3 * DAY_MS],
+		["behind by days", -3 * DAY_MS],
+		["ahead by years", 4_000 * DAY_MS],
+		["behind by years", -4_000 * DAY_MS],
 	])("does not change the times of a clock that is %s", (_, offset) => {
 		const clock = new DeviceClock();
 		expect(interpret(clock, every(1_000, 5, NOW + offset), 1_000)).toEqual(every(1_000, 5, offset));
@@ -39,35 +44,42 @@ describe("DeviceClock", () => {
 		["1970 with a time of day", 5 * HOUR_MS],
 		["the epoch of 2000", Date.UTC(2000, 0, 1, 1)],
 		["ms since 2000", NOW - Date.UTC(2000, 0)],
-		["days ahead", NOW + 3 * DAY_MS],
 	])("aligns samples with their arrival and preserves their spacing when the clock shows %s", (_, from) => {
 		const clock = new DeviceClock();
 		expect(interpret(clock, every(250, 20, from), 250)).toEqual(every(250, 20, 0));
 		expect(clock.addedMs).toBe(NOW - from);
 	});
 
-	it("corrects a clock that is days behind once it is proven to be live", () => {
+	it("takes a constant delay of days for a wrong clock, and one of hours for a possible lag", () => {
+		const proven = (delayMs: number) => {
+			const clock = new DeviceClock();
+			interpret(clock, every(1_000, 3, NOW - delayMs), 1_000);
+			return clock.provenOffsetMs;
+		};
+		expect([proven(3 * DAY_MS), proven(3 * HOUR_MS)]).toEqual([3 * DAY_MS, 0]);
+	});
+
+	it("does not count a clock as ahead for values that get their arrival time", () => {
 		const clock = new DeviceClock();
-		const times = interpret(clock, every(1_000, 4, NOW - 3 * DAY_MS), 1_000);
-		expect(times).toEqual([-3 * DAY_MS, 1_000, 2_000, 3_000]);
-		expect(clock.correction).toEqual({ reason: "clock_behind", by_ms: 3 * DAY_MS });
+		interpret(clock, [NOW + 3 * DAY_MS], 0);
+		expect(clock.provenOffsetMs).toBe(-3 * DAY_MS);
+		clock.observeArrivalTime();
+		expect(clock.provenOffsetMs).toBe(0);
 	});
 
-	it("corrects it from the first sample after a send time, and after a restart of the server", () => {
-		const sdk = new DeviceClock();
-		sdk.observeSendTime(NOW - 3 * DAY_MS, NOW);
-		expect(interpret(sdk, [NOW - 3 * DAY_MS - 60_000], 0)).toEqual([-60_000]);
-		expect(interpret(new DeviceClock(3 * DAY_MS), [NOW - 3 * DAY_MS], 0)).toEqual([0]);
+	it("follows a jump of days only once the next frame continues it", () => {
+		const clock = new DeviceClock();
+		const offsets = [0, 400, 0, 400, 400].map((days, k) => {
+			interpret(clock, [NOW + k * 1_000 + days * DAY_MS], 0, NOW + k * 1_000);
+			return clock.offsetMs;
+		});
+		expect(offsets).toEqual([0, 0, 0, 0, -400 * DAY_MS]);
 	});
 
-	it("does not move an upload by a stored correction that no frame has confirmed", () => {
-		expect(interpret(new DeviceClock(3 * DAY_MS), [NOW - 5 * DAY_MS], 0)).toEqual([-5 * DAY_MS]);
-	});
-
-	it("keeps the correct dates of a frame that ends with a date in the far future", () => {
+	it("keeps the dates of a frame that ends in the far future", () => {
 		const samples = [NOW - 1_000, NOW + 400 * DAY_MS].map((time) => ({ attributeId: "a", time }));
 		new DeviceClock().resolve(samples, NOW);
-		expect(samples.map(({ time }) => time - NOW)).toEqual([-1_000, 0]);
+		expect(samples.map(({ time }) => time - NOW)).toEqual([-1_000, 400 * DAY_MS]);
 	});
 
 	it("keeps the dates of any backlog from a correct clock, and reports no offset (property)", () => {
@@ -136,14 +148,11 @@ describe("DeviceClock", () => {
 
 	const WEEKS_MS = 17 * DAY_MS;
 
-	it.each(["stream", "recording", "numbered"] as const)(
-		"recognises an uptime of 17 days in a %s",
-		(source) => {
-			const clock = new DeviceClock();
-			clock.source = source;
-			expect(interpret(clock, every(3_000, 5, WEEKS_MS), 3_000).slice(1)).toEqual(every(3_000, 4, 3_000));
-		},
-	);
+	it.each(["stream", "numbered"] as const)("recognises an uptime of 17 days in a %s", (source) => {
+		const clock = new DeviceClock();
+		clock.source = source;
+		expect(interpret(clock, every(3_000, 5, WEEKS_MS), 3_000).slice(1)).toEqual(every(3_000, 4, 3_000));
+	});
 
 	it("follows an uptime through its third week, with drift and restarts of the server (property)", () => {
 		const board = fc.record({
@@ -215,10 +224,11 @@ describe("DeviceClock", () => {
 		}
 	});
 
-	it("keeps exact dates, and discards the correction that it has inferred before", () => {
+	it("keeps exact dates, and discards the offset that it has inferred before", () => {
 		const clock = new DeviceClock();
 		const date = NOW + 2 * DAY_MS;
-		expect(interpret(clock, [date], 0)).toEqual([0]);
+		interpret(clock, [date], 0);
+		expect(clock.offsetMs).toBe(-2 * DAY_MS);
 		clock.source = "exact";
 		expect(interpret(clock, [date, date / 1_000], 1_000)).toEqual([2 * DAY_MS, 2 * DAY_MS]);
 		expect([clock.offsetMs, clock.correction]).toEqual([0, null]);
@@ -230,11 +240,16 @@ describe("DeviceClock", () => {
 		expect(interpret(clock, every(1_000, 3, WEEKS_MS), 1_000).slice(1)).toEqual([1_000, 2_000]);
 	});
 
-	it("keeps the dates of a forecast in line protocol, and reports no offset", () => {
+	it.each<[string, TimeSource, number, number, number]>([
+		["a forecast in line protocol", { kind: "lines", checksum: 0, replacesNewest: true }, 1, 12, 0],
+		["a forecast of two days", "stream", 1, 48, 0],
+		["the upload of a logger in local time", "stream", -4, 2, -2],
+		["the upload of a logger that is days ahead", "stream", 70, 72, -72],
+	])("finds the offset of %s", (_, source, fromHours, toHours, offsetHours) => {
 		const clock = new DeviceClock();
-		clock.source = { checksum: 0, replacesNewest: true };
-		expect(clock.observeFrame(NOW + 2 * DAY_MS, NOW, "a", NOW + HOUR_MS)).toBe(true);
-		expect(clock.offsetMs).toBe(0);
+		clock.source = source;
+		expect(clock.observeFrame(NOW + toHours * HOUR_MS, NOW, "a", NOW + fromHours * HOUR_MS)).toBe(true);
+		expect(clock.offsetMs).toBe(offsetHours * HOUR_MS);
 	});
 
 	it("keeps the spacing of a running counter's backlog that arrives one by one", () => {

@@ -1,6 +1,13 @@
-import { DAY_MS, EARLIEST_DATE_MS, MINUTE_MS, type TimeCorrection, YEAR_MS } from "@sensocto/protocol";
+import {
+	DAY_MS,
+	EARLIEST_DATE_MS,
+	MAX_SECONDS_AHEAD_MS,
+	MINUTE_MS,
+	type TimeCorrection,
+	YEAR_MS,
+} from "@sensocto/protocol";
 import { ClockOffset, type Verdict } from "./clock-offset.ts";
-import { ON_TIME_MS, type SampleClock, type TimedSample, type TimeSource } from "./sample-clock.ts";
+import { isLines, ON_TIME_MS, type SampleClock, type TimedSample, type TimeSource } from "./sample-clock.ts";
 import { LIVE_MS, SteadyDelay } from "./steady-delay.ts";
 import { counterLag, UptimeClock } from "./uptime-clock.ts";
 
@@ -19,16 +26,13 @@ const EARLIER_OFFSETS = 8;
 let settings = 0;
 
 /**
- * Converts a device's timestamps to dates. It believes a plausible date, and corrects only these:
+ * Converts a device's timestamps to dates, and measures the offset of its clock.
  *
- * 1. A timestamp that is no date, such as an uptime or a date before 2010, is aligned with its arrival.
- * 2. A clock that is proven to be more than a day ahead is shifted by its offset. So is the clock of a stream that is
- *    proven to be between a day and a year behind. See {@link ClockOffset} for the evidence.
- *    Line protocol that spans more than an hour and ends in the future is a forecast, and no evidence.
+ * 1. A plausible date is never changed. {@link ClockOffset} finds its offset, of any size. A forecast is no evidence
+ *    for an offset, nor is a single date that is days ahead, or a date of the source `exact`.
+ * 2. A timestamp that is no date, such as an uptime or a date before 2010, is aligned with its arrival.
  * 3. An integer that is a date in seconds counts seconds, unless it continues a known uptime. If that date is in the
  *    future or older than a month, it is also an uptime if it grows like one in ms.
- *
- * The dates of the source `exact` are never corrected.
  */
 export class DeviceClock implements SampleClock {
 	frame = 0;
@@ -43,15 +47,15 @@ export class DeviceClock implements SampleClock {
 	#offset: ClockOffset;
 	/** Set while the device sends no dates. */
 	#uptime: UptimeClock | null = null;
-	/** The correction of dates, in ms. */
-	#shiftMs = 0;
 	/** Follows dates in seconds as if they were an uptime in ms. */
 	readonly #asUptime: SteadyDelay;
 	/** The arrival time of the last frame. */
 	#arrived = Number.NaN;
 	#isFirstFrame = true;
-	/** False while the offset is only the stored one. It then corrects no timestamp. */
-	#isConfirmed = false;
+	/** The last frame's date if it was more than a day ahead of the clock, in ms. */
+	#strayMs = Number.POSITIVE_INFINITY;
+	/** Whether the device also sends values that get their arrival time. */
+	#omitsTimes = false;
 	/** The smallest delay in ms, until a frame has been on time. */
 	#leastLateMs: number | null = Number.POSITIVE_INFINITY;
 	#wasSetBack = false;
@@ -67,8 +71,7 @@ export class DeviceClock implements SampleClock {
 		this.frame = before.frame;
 		this.setting = before.setting;
 		this.#uptime = before.#uptime && new UptimeClock(before.#uptime);
-		this.#shiftMs = before.#shiftMs;
-		this.#isConfirmed = before.#isConfirmed;
+		this.#strayMs = before.#strayMs;
 		this.#arrived = before.#arrived;
 		this.#leastLateMs = before.#leastLateMs;
 		this.#wasSetBack = before.#wasSetBack;
@@ -82,18 +85,16 @@ export class DeviceClock implements SampleClock {
 
 	/** The correction that is added to the device's timestamps, in ms. 0 while they are used unchanged. */
 	get addedMs(): number {
-		return this.#uptime?.addedMs ?? this.#shiftMs;
+		return this.#uptime?.addedMs ?? 0;
 	}
 
 	/** The correction with its reason, or null if there is none. */
 	get correction(): TimeCorrection | null {
-		if (this.#uptime !== null) return { reason: "no_date", by_ms: this.addedMs };
-		if (this.#shiftMs === 0) return null;
-		return { reason: this.#shiftMs < 0 ? "clock_ahead" : "clock_behind", by_ms: this.#shiftMs };
+		return this.#uptime && { reason: "no_date", by_ms: this.addedMs };
 	}
 
 	get offsetMs(): number {
-		return this.#uptime === null ? this.#offset.ms - this.#shiftMs : this.#uptime.delay.ms;
+		return this.#uptime === null ? this.#offset.ms : this.#uptime.delay.ms;
 	}
 
 	/** The attribute whose samples have determined {@link offsetMs}, or null. */
@@ -101,10 +102,15 @@ export class DeviceClock implements SampleClock {
 		return (this.#uptime?.delay ?? this.#offset).attributeId;
 	}
 
-	/** The part of {@link offsetMs} that a constant lag cannot explain: the clock is ahead, or was seen being set back. */
+	/**
+	 * The part of {@link offsetMs} that a constant lag cannot explain: the clock is ahead or more than a day behind, or was
+	 * seen being set back. Values without a time are on the server's clock, which is never ahead.
+	 */
 	get provenOffsetMs(): number | null {
-		if (!this.isKnown) return null;
-		return this.#wasSetBack ? this.offsetMs : Math.min(this.offsetMs, 0);
+		if (!this.isKnown) return this.#omitsTimes ? 0 : null;
+		const { offsetMs } = this;
+		if (offsetMs < 0) return this.#omitsTimes ? 0 : offsetMs;
+		return this.#wasSetBack || (offsetMs > DAY_MS && this.#uptime === null) ? offsetMs : 0;
 	}
 
 	/** Returns each typical difference (ms) between arrival times and sample times since server time `since`. */
@@ -136,27 +142,25 @@ export class DeviceClock implements SampleClock {
 		return isUnchanged;
 	}
 
+	/** Records that the device has sent values without a time. */
+	observeArrivalTime(): void {
+		const provesOffset = !this.#omitsTimes && this.offsetMs < 0;
+		this.#omitsTimes = true;
+		if (provesOffset) this.onSet();
+	}
+
 	/** Records the time that the device's clock showed when it sent a message. Anything but a date in ms is ignored. */
 	observeSendTime(sentAt: number, arrived: number): void {
 		if (sentAt < EARLIEST_DATE_MS) return;
 		const offsetMs = this.offsetMs;
 		const verdict = this.#offset.observeSendTime(arrived - sentAt, arrived);
-		this.#isConfirmed ||= verdict !== "late";
-		if (verdict !== "set" || this.#uptime !== null) return;
-		// The next frame sets the correction.
-		this.#shiftMs = 0;
-		this.#conclude(verdict, offsetMs, arrived);
+		if (verdict === "set" && this.#uptime === null) this.#conclude(verdict, offsetMs, arrived);
 	}
 
 	/** Converts a timestamp of the last frame to ms. Returns NaN if it is no date although the frame's newest one is. */
 	timeOf(reported: number): number {
 		if (this.#uptime !== null) return reported >= EARLIEST_DATE_MS ? reported : this.#uptime.timeOf(reported);
-		const date = this.#dateOf(reported, this.#arrived);
-		if (this.#shiftMs === 0) return date;
-		// One wrong date must not move the correct dates of its frame.
-		const aheadMs = date - this.#arrived;
-		const isCorrect = aheadMs < DAY_MS && Math.abs(aheadMs) < Math.abs(aheadMs + this.#shiftMs);
-		return isCorrect ? date : date + this.#shiftMs;
+		return this.#dateOf(reported, this.#arrived);
 	}
 
 	resolve(samples: readonly TimedSample[], arrived: number): void {
@@ -199,18 +203,29 @@ export class DeviceClock implements SampleClock {
 	#observeDate(date: number, first: number, arrived: number, attributeId: string): Verdict {
 		if (this.source === "exact") return this.#observeExact();
 		const isBrief = date - first <= LIVE_MS;
-		const isForecast = !isBrief && typeof this.source === "object" && date > arrived + ON_TIME_MS;
-		const verdict = isForecast ? "late" : this.#offset.observe(arrived - date, arrived, attributeId, isBrief);
-		const offsetMs = this.#offset.ms;
-		const isBehind = offsetMs > DAY_MS && offsetMs < YEAR_MS && this.source === "stream";
-		const isDaysOff = isBehind || offsetMs < -DAY_MS;
-		this.#isConfirmed ||= verdict !== "late";
-		if (!isDaysOff || !this.#isConfirmed) this.#shiftMs = 0;
-		else if (verdict === "set" || this.#shiftMs === 0) this.#shiftMs = Math.round(offsetMs);
+		const isForecast = !isBrief && this.#isForecast(first - arrived, date - arrived);
+		const isIgnored = isForecast || this.#isStray(date, arrived);
+		const verdict = isIgnored ? "late" : this.#offset.observe(arrived - date, arrived, attributeId, isBrief);
 		if (this.#leastLateMs !== null) this.#leastLateMs = Math.min(this.#leastLateMs, arrived - date);
 		if (this.#uptime === null) return verdict;
 		this.#uptime = null;
 		return "set";
+	}
+
+	/**
+	 * Returns whether a long frame is a forecast, given how far its ends are ahead in ms. A logger's upload ends less than a
+	 * day ahead if its clock shows local time, and is far from the present if its clock is days off.
+	 */
+	#isForecast(startMs: number, endMs: number): boolean {
+		return isLines(this.source) ? endMs > ON_TIME_MS : endMs > DAY_MS && startMs < endMs - startMs;
+	}
+
+	/** A clock that has been on time jumps ahead by days only if the next frame continues from there. */
+	#isStray(date: number, arrived: number): boolean {
+		const isAhead = this.#leastLateMs === null && date - arrived + Math.min(this.offsetMs, 0) > DAY_MS;
+		const continues = date > this.#strayMs;
+		this.#strayMs = isAhead ? date : Number.POSITIVE_INFINITY;
+		return isAhead && !continues;
 	}
 
 	/** Discards an offset that was inferred before the owner declared the timestamps exact. */
@@ -218,7 +233,6 @@ export class DeviceClock implements SampleClock {
 		if (this.#uptime === null && this.#offset.ms === 0) return "on time";
 		this.#offset = new ClockOffset(0);
 		this.#uptime = null;
-		this.#shiftMs = 0;
 		return "set";
 	}
 
@@ -244,7 +258,7 @@ export class DeviceClock implements SampleClock {
 	#dateOf(reported: number, arrived: number): number {
 		if (reported >= EARLIEST_DATE_MS) return reported;
 		const time = reported * 1_000;
-		const maxAheadMs = this.source === "exact" ? EXACT_AHEAD_MS : DAY_MS;
+		const maxAheadMs = this.source === "exact" ? EXACT_AHEAD_MS : MAX_SECONDS_AHEAD_MS;
 		return time >= EARLIEST_DATE_MS && time < arrived + maxAheadMs ? time : Number.NaN;
 	}
 }

@@ -20,7 +20,7 @@ function signal({ paceMs = 600, replacesNewest = true, history = new Map<number,
 	const write = (...requests: Points[]): void => {
 		for (const points of requests) {
 			const frame = { clock, arrived: T + paceMs * ++clock.frame, rounds: false };
-			clock.source = { checksum: crc32(JSON.stringify(points)), replacesNewest };
+			clock.source = { kind: "lines", checksum: crc32(JSON.stringify(points)), replacesNewest };
 			// The reader of messages sorts the lines.
 			const lines = points.toSorted(([a], [b]) => a - b);
 			for (const [k, [timestamp, sample]] of lines.entries()) {

@@ -1,9 +1,15 @@
 import type { RunEnd } from "../../../storage/history/write/run-ends.ts";
 
-/** One sensor's part of a request of line protocol. Each request has an object of its own. */
-export interface LineRequest {
+/** One sensor's part of an HTTP request or MQTT message. Each request has an object of its own. */
+export interface MessageRequest {
+	readonly kind: "message";
 	/** A checksum of the request's text, by which a retry is recognised. */
 	readonly checksum: number;
+}
+
+/** A request of line protocol with dates. */
+export interface LineRequest extends Omit<MessageRequest, "kind"> {
+	readonly kind: "lines";
 	/** False under the rules of earlier releases, by which another value with the newest timestamp is another sample. */
 	readonly replacesNewest: boolean;
 }
@@ -12,12 +18,18 @@ export interface LineRequest {
  * What the way in implies about a frame's timestamps.
  *
  * - `stream`: nothing.
- * - `recording`: old dates are real, however steadily they arrive.
- * - `numbered`: a recording in numbered batches. The device resends only samples that were not stored.
+ * - `arrival`: they are arrival times, so no sample repeats another.
+ * - `numbered`: the batches are numbered. The device resends only samples that were not stored.
  * - `exact`: the recipe declares them exact, so every sample is a point.
- * - A {@link LineRequest}: a recording in which a timestamp identifies a value.
+ * - A {@link MessageRequest}: the device may send it again if the response is lost.
+ * - A {@link LineRequest}: a timestamp identifies a value.
  */
-export type TimeSource = "stream" | "recording" | "numbered" | "exact" | LineRequest;
+export type TimeSource = "stream" | "arrival" | "numbered" | "exact" | MessageRequest | LineRequest;
+
+/** Returns whether timestamps come from line protocol. */
+export function isLines(source: TimeSource): source is LineRequest {
+	return typeof source === "object" && source.kind === "lines";
+}
 
 /** A sample of a frame. `time` is the device's timestamp until {@link SampleClock.resolve} has replaced it. */
 export interface TimedSample {
@@ -78,5 +90,10 @@ export function isInFuture(time: number, offsetMs: number, now: number): boolean
 /** Returns whether a timestamp is a point's: it is exact, or comes from line protocol and is not the present time of its clock. */
 export function isPoint(timestamp: number, { arrived, clock }: Frame): boolean {
 	if (clock.source === "exact") return true;
-	return typeof clock.source === "object" && Math.abs(arrived - clock.offsetMs - timestamp) >= ON_TIME_MS;
+	return isLines(clock.source) && Math.abs(arrived - clock.offsetMs - timestamp) >= ON_TIME_MS;
+}
+
+/** Returns whether a timestamp may be the present second of a clock with whole seconds. */
+export function isTick(timestamp: number, { arrived, clock }: Frame): boolean {
+	return timestamp % 1_000 === 0 && Math.abs(arrived - clock.offsetMs - timestamp) < ON_TIME_MS;
 }

@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import type { RunEnd } from "../../../storage/history/write/run-ends.ts";
 import { Attribute, type Sample } from "../attribute.ts";
 import { SERVER_CLOCK } from "./sample-clock.ts";
+import { MIN_STEP_MS } from "./sample-run.ts";
 
 const T = 1_700_000_000_000;
 
@@ -217,7 +218,18 @@ describe("samples with the same timestamp", () => {
 				[5, Float64Array.of(1, 0)],
 				[5, Float64Array.of(1, 1)],
 			]),
-		).toEqual([5, 6]);
+		).toEqual([5, 5 + MIN_STEP_MS]);
+	});
+
+	it("stay at their time if they are texts, however regularly they come in pairs", () => {
+		const marker = new Fed("structured");
+		for (const time of [0, 2_000, 4_000, 6_000])
+			expect(
+				marker.frame(time, [
+					[time, "tone"],
+					[time, "left"],
+				]),
+			).toEqual([time, time + MIN_STEP_MS]);
 	});
 });
 

@@ -1,7 +1,7 @@
 import type { RunEnd } from "../../../storage/history/write/run-ends.ts";
 import type { Attribute, Sample, SentSample } from "../attribute.ts";
 import { Rounding } from "./rounding.ts";
-import { type Frame, SERVER_CLOCK } from "./sample-clock.ts";
+import { type Frame, isLines, isTick, SERVER_CLOCK } from "./sample-clock.ts";
 import { MIN_STEP_MS, SampleRun } from "./sample-run.ts";
 
 /** Range of plausible beat-to-beat intervals, in ms. */
@@ -89,17 +89,24 @@ export class SignalRuns {
 	}
 
 	/** Returns the spacing for a sample that has the same timestamp as the previous one. */
-	#stepMs(run: SampleRun, { arrived, clock }: Frame): number {
+	#stepMs(run: SampleRun, frame: Frame): number {
+		const { arrived, clock } = frame;
 		const { arrivedAt, meta, type } = this.attribute;
+		const isSingle = arrived > arrivedAt && clock.frame !== run.frame;
+		const hasRate =
+			type.delivery !== "event" && (type.shape !== "structured" || meta.samplingRateHz !== null);
+		// Events and texts can be simultaneous. Only a clock with whole seconds leaves their times open.
+		const singleMs = Math.min(arrived - arrivedAt, MAX_STEP_MS);
+		if (!hasRate) return isSingle && isTick(run.timestamp, frame) ? singleMs : MIN_STEP_MS;
 		// Lines must get the same times when they are written again.
-		const borrowsRate = typeof clock.source === "string" && run.packets?.measured.isKnown !== true;
+		const borrowsRate = !isLines(clock.source) && run.packets?.measured.isKnown !== true;
 		const measured = (borrowsRate ? this.newest : run).packets?.measured;
 		const declaredMs = meta.samplingRateHz === null ? 0 : 1_000 / meta.samplingRateHz;
 		const isWrong = measured?.isKnown && Math.abs(measured.ms - declaredMs) > WRONG_RATE * measured.ms;
 		if (declaredMs > 0 && !isWrong) return declaredMs;
 		if (measured?.isKnown) return measured.ms;
 		// The samples arrive individually as they are measured, so their arrival times give the spacing.
-		if (arrived > arrivedAt && clock.frame !== run.frame) return Math.min(arrived - arrivedAt, MAX_STEP_MS);
+		if (isSingle) return singleMs;
 		const lastMs = run.packets?.lastMs ?? 0;
 		if (lastMs > 0) return lastMs;
 		// No rate can be measured before the second packet.

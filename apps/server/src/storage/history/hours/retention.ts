@@ -27,7 +27,8 @@ export interface RetentionDays {
  * 2. On other days, the expired hours of each series are flagged. Maintenance deletes them as it processes each hour.
  * 3. The samples of a closed hour do not expire until the hour is summarised, so that no rollup is lost.
  * 4. Rollups have their own retention period. An hour's row is deleted once it has neither samples nor rollups.
- * 5. Pauses and server runs, which explain gaps, are retained as long as any samples or rollups.
+ * 5. The samples of a clock that is more than a day behind expire by their arrival.
+ * 6. Pauses and server runs, which explain gaps, are retained as long as any samples or rollups.
  *
  * @returns the expired partitions that could not be dropped, because they are locked
  */
@@ -65,8 +66,12 @@ async function expireClass(pool: pg.Pool, isWaveform: boolean, before: number): 
 		`update history_hours h set expired_at = now(), dirty = true from sensor_attributes a
 		where a.series_id = h.series_id and h.hour < $1::timestamptz and h.expired_at is null
 			and (not h.dirty or a.value_kind = 'jsonb')
-			and (a.value_kind <> 'jsonb' and coalesce(a.sampling_rate_hz, 0) >= $2) = $3`,
-		[timestamp(before), HISTORY.waveformHz, isWaveform],
+			and (a.value_kind <> 'jsonb' and coalesce(a.sampling_rate_hz, 0) >= $2) = $3
+			and not exists (
+				select from sensor_attribute_chunks c
+				where c.series_id = h.series_id and c.t0 >= h.hour and c.t0 < h.hour + interval '1 hour'
+					and c.offset_ms > $4 and c.arrived_at >= $1::timestamptz)`,
+		[timestamp(before), HISTORY.waveformHz, isWaveform, DAY_MS],
 	);
 }
 

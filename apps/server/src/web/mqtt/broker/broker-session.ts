@@ -59,7 +59,7 @@ export class BrokerSession {
 		this.#sensors = new MqttSensors({
 			payloads: context.payloads,
 			identity,
-			isBroker: true,
+			replays: true,
 			join: reportingJoin(context, (id, isOwn) => this.#publisher.setOwn(id, isOwn)),
 			notify: () => {}, // The server writes to the broker only what MQTT_BROKER_PUBLISH selects.
 		});

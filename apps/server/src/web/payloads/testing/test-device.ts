@@ -1,5 +1,5 @@
 import type { Recipe } from "@sensocto/formats";
-import { BYPASSED, NEW_SENSOR, readDate, type SensorSetup } from "@sensocto/formats/messages";
+import { BYPASSED, NEW_SENSOR, readDate, type SensorSetup, timeZones } from "@sensocto/formats/messages";
 import {
 	type AttributeSummary,
 	phraseText,
@@ -58,7 +58,9 @@ export class TestDevice {
 				display_name: null,
 				last_value: null,
 			} as AttributeSummary);
+		const zones = timeZones(() => NOW);
 		this.#reader = new MessageReader({
+			zonesOf: () => zones,
 			clock: Object.assign(new FakeClock(), { now: () => NOW }),
 			announcements: this.announcements,
 			unrecognised: new UnrecognisedMessages(),

@@ -31,7 +31,7 @@ function read(
 		},
 		isRetained,
 	);
-	for (const sensor of message.sensors) placeTimes(sensor, message, () => 0, false);
+	for (const sensor of message.sensors) placeTimes(sensor, message, () => 0);
 	return { ...publication, message, events: message.sensors[0]?.events() };
 }
 const values = (topic: string, payload: unknown) => listValues(read(topic, payload).message).join("; ");
@@ -53,7 +53,6 @@ describe("readPublication", () => {
 
 	it("parses Tasmota's readings with units, its switches and its last will, in both topic layouts", () => {
 		const sensor = {
-			Time: local(-5 * 3_600),
 			ENERGY: { TotalStartTime: "2024-01-01T00:00:00", Total: 1.5, Power: [12, 3] },
 			AM2301: { Id: "0316", Temperature: 71.5 },
 			Switch1: "ON",
@@ -79,12 +78,10 @@ describe("readPublication", () => {
 		expect(values("tele/p/SENSOR", zigbee)).toBe("p/0x01 Temperature=6");
 	});
 
-	it("places all of Tasmota's current messages at their arrival, in any zone", () => {
+	it("reads Tasmota's time like any other", () => {
 		const at = (Time: string) => values("tele/p/SENSOR", { Time, A: { B: 1 } });
-		for (const hours of [1, -5])
-			expect(values("tele/p/STATE", { Time: local(hours * 3_600), POWER: "ON" })).toBe('p POWER="ON"');
-		for (const time of [local(7_200), local(-3_601), local(-3_900), "1970-01-01T00:00:09"])
-			expect(at(time)).toBe("p A_B=1");
+		expect(values("tele/p/STATE", { Time: local(-10), POWER: "ON" })).toBe('p POWER="ON" @-10');
+		expect(at("1970-01-01T00:00:09")).toBe("p A_B=1");
 		expect(at(local(-259_200))).toBe("p A_B=1 @-259200");
 		expect(at(`${local(-3_600)}+00:00`)).toBe("p A_B=1 @-3600");
 	});
@@ -143,10 +140,10 @@ describe("readPublication", () => {
 	});
 
 	it("gives each rtl_433 transmitter one sensor, on any topic", () => {
-		const event = { time: local(3_600), model: "T", id: 9, channel: 1, temperature_F: 70, mic: "CRC" };
-		expect(values("rtl_433/pi/events", event)).toBe("rtl_433/T/1/9 temperature_F=70 °F");
+		const event = { time: local(0), model: "T", id: 9, channel: 1, temperature_F: 70, mic: "CRC" };
+		expect(values("rtl_433/pi/events", event)).toBe("rtl_433/T/1/9 temperature_F=70 °F @0");
 		expect(values("rtl_433/pi/devices/T/1/9/temperature_F", "70")).toBe("rtl_433/T/1/9 temperature_F=70 °F");
-		expect(values("home/radio", event)).toBe("T/1/9 temperature_F=70 °F");
+		expect(values("home/radio", event)).toBe("T/1/9 temperature_F=70 °F @0");
 	});
 
 	it("parses OwnTracks' positions and last will", () => {
