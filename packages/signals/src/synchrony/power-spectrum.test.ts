@@ -29,3 +29,21 @@ describe("powerSpectrum", () => {
 		expect(bandPower(spectrum, 0.5, 1)).toBeCloseTo(9 / 4, 0);
 	});
 });
+
+it.each([2, 4, 8, 64, 128, 512])("agrees with the definition of the periodogram for %i samples", (size) => {
+	const rng = new SeededRng(size);
+	const signal = Float64Array.from({ length: size }, () => rng.normal(5, 3));
+	const mean = signal.reduce((sum, value) => sum + value) / size;
+	const taper = signal.map((_, i) => Math.sin((Math.PI * i) / size) ** 2);
+	const energy = taper.reduce((sum, weight) => sum + weight ** 2, 0);
+	const part = (wave: (angle: number) => number, k: number): number =>
+		signal.reduce(
+			(sum, value, i) => sum + (value - mean) * taper[i]! * wave((2 * Math.PI * k * i) / size),
+			0,
+		);
+	const expected = Array.from({ length: size / 2 + 1 }, (_, k) => {
+		const sides = k === 0 || k === size / 2 ? 1 : 2;
+		return expect.closeTo((sides * (part(Math.cos, k) ** 2 + part(Math.sin, k) ** 2)) / (4 * energy), 9);
+	});
+	expect([...powerSpectrum(signal, 4, size)!.density]).toEqual(expected);
+});
