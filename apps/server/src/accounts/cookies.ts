@@ -1,3 +1,4 @@
+import { parseCookie, stringifySetCookie } from "cookie";
 import type { FastifyReply, FastifyRequest } from "fastify";
 
 /**
@@ -6,13 +7,12 @@ import type { FastifyReply, FastifyRequest } from "fastify";
  */
 export const COOKIE_S = 400 * 86_400;
 
+/** Values are tokens, which are compared as they were sent. Decoding could also put a NUL into a query. */
+export const VERBATIM = { decode: String, encode: String } as const;
+
 /** Returns the value of one cookie in a `Cookie` header. */
 export function cookieOf(header: string | undefined, name: string): string | undefined {
-	for (const pair of header?.split(";") ?? []) {
-		const at = pair.indexOf("=");
-		if (at > 0 && pair.slice(0, at).trim() === name) return pair.slice(at + 1).trim();
-	}
-	return undefined;
+	return header === undefined ? undefined : parseCookie(header, VERBATIM)[name];
 }
 
 /** Sets an `HttpOnly`, `SameSite=Lax` cookie. A null value deletes it. */
@@ -21,8 +21,13 @@ export function setCookie(
 	reply: FastifyReply,
 	{ name, path = "/", value }: { name: string; value: string | null; path?: string },
 ): void {
-	const parts = [`${name}=${value ?? ""}`, "HttpOnly", "SameSite=Lax", `Path=${path}`];
-	parts.push(`Max-Age=${value === null ? 0 : COOKIE_S}`);
-	if (protocol === "https") parts.push("Secure");
-	reply.header("set-cookie", parts.join("; "));
+	const maxAge = value === null ? 0 : COOKIE_S;
+	const secure = protocol === "https";
+	reply.header(
+		"set-cookie",
+		stringifySetCookie(
+			{ name, value: value ?? "", path, maxAge, secure, httpOnly: true, sameSite: "lax" },
+			VERBATIM,
+		),
+	);
 }

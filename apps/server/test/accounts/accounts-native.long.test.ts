@@ -83,7 +83,7 @@ describe("an app written for the original Sensocto", () => {
 		const { body, headers, status } = await app("/api/auth/refresh", token);
 		expect([status, body]).toMatchObject([200, { ok: true, user: { display_name: "Ann" } }]);
 		const [cookie] = headers.getSetCookie();
-		expect(cookie).toMatch(/^sensocto_api_token=.*HttpOnly.*Path=\/api/);
+		expect(cookie).toMatch(/^sensocto_api_token=.*; Path=\/api; HttpOnly/);
 		const shown = { cookie: cookie!.split(";")[0]! };
 		for (const path of ["/api/rooms", "/api/connectors", "/api/sensors"]) {
 			expect((await server.request(path, { headers: shown })).status).not.toBe(401);

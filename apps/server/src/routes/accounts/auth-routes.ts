@@ -6,10 +6,11 @@ import {
 	type SignupMode,
 	signInOptionsSchema,
 } from "@sensocto/protocol/schemas";
+import { parseSetCookie, stringifySetCookie } from "cookie";
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { z } from "zod";
 import { API_COOKIE, guestTokenOf, tokenOf } from "../../accounts/authenticator.ts";
-import { COOKIE_S, setCookie } from "../../accounts/cookies.ts";
+import { COOKIE_S, setCookie, VERBATIM } from "../../accounts/cookies.ts";
 import type { GuestUserStore } from "../../accounts/guests/guest-user-store.ts";
 import { GUEST_COOKIE, type Guests, isGuest } from "../../accounts/guests/guests.ts";
 import type { RecentCredentials } from "../../accounts/recent-credentials.ts";
@@ -268,7 +269,10 @@ export async function authRoutes(app: TypedApp, context: AuthRoutesContext): Pro
 
 /** Whether the library has started a two-factor challenge instead of a session. */
 const needsSecondFactor = ({ headers }: Response): boolean =>
-	headers.getSetCookie().some((cookie) => /^sensocto\.two_factor=[^;]/.test(cookie));
+	headers
+		.getSetCookie()
+		.map((header) => parseSetCookie(header))
+		.some(({ name, value }) => name === "sensocto.two_factor" && value !== "");
 
 /** Returns the normalised `email` field of a request, in JSON or form encoding as the library accepts it. */
 function emailOf({ body, headers }: FastifyRequest): string {
@@ -356,11 +360,11 @@ function plainMessage({ code, message }: { code?: unknown; message?: unknown }):
 
 /** Copies the library's cookies to the reply. Over HTTPS, they are marked `Secure`. */
 function copyCookies({ protocol }: FastifyRequest, reply: FastifyReply, { headers }: Response): void {
-	for (const given of headers.getSetCookie()) {
+	for (const header of headers.getSetCookie()) {
+		const cookie = parseSetCookie(header, VERBATIM);
 		// The library gives the cookie the session's first lifetime, which each use extends.
-		const isSession = given.startsWith(`${SESSION_COOKIE}=`);
-		const cookie = isSession ? given.replace(/Max-Age=[1-9]\d*/, `Max-Age=${COOKIE_S}`) : given;
-		const isSecure = protocol !== "https" || /;\s*secure/i.test(cookie);
-		reply.header("set-cookie", isSecure ? cookie : `${cookie}; Secure`);
+		if (cookie.name === SESSION_COOKIE && cookie.maxAge) cookie.maxAge = COOKIE_S;
+		cookie.secure ||= protocol === "https";
+		reply.header("set-cookie", stringifySetCookie(cookie, VERBATIM));
 	}
 }
