@@ -79,21 +79,20 @@ describe("every route", () => {
 		);
 	});
 
-	it.each([JSON.stringify({ note: HALF_EMOJI }), '{"note":"cut \xf0\x9f"}'])(
-		"rejects the body %s",
-		async (body) => {
-			const selected = routes.filter(
-				({ method, url }) =>
-					["POST", "PUT", "PATCH", "DELETE"].includes(method) &&
-					!OPAQUE_BODY.test(url) &&
-					!/\/(?:write|query)$/.test(url),
-			);
-			expect(await accepting(selected, (route) => send(route.method, pathOf(route), body))).toEqual([]);
-		},
-	);
+	it.each([
+		[JSON.stringify({ note: HALF_EMOJI }), /\/(?:write|query)$/],
+		// A device's message that is not UTF-8 is read as Windows-1252.
+		['{"note":"cut \xf0\x9f"}', /\/(?:write|query|sensors\/:id\/data)$/],
+	])("rejects the body %s", async (body, others) => {
+		const selected = routes.filter(
+			({ method, url }) =>
+				["POST", "PUT", "PATCH", "DELETE"].includes(method) && !OPAQUE_BODY.test(url) && !others.test(url),
+		);
+		expect(await accepting(selected, (route) => send(route.method, pathOf(route), body))).toEqual([]);
+	});
 });
 
-it("rejects invalid UTF-8 in forms, file names, line protocol and frames", async () => {
+it("rejects invalid UTF-8 in forms, file names and frames", async () => {
 	const form = { "content-type": "application/x-www-form-urlencoded" };
 	const part = (disposition: string, content: string): string =>
 		`--b\r\nContent-Disposition: form-data; ${disposition}\r\n\r\n${content}\r\n`;
@@ -107,7 +106,6 @@ it("rejects invalid UTF-8 in forms, file names, line protocol and frames", async
 		await upload(file("K\xfcche.csv")),
 		await upload(file("a.csv") + part('name="sensor_name"', "K\xfcche")),
 		await upload(file("a.csv") + part('name="signals"', JSON.stringify({ hr: { unit: HALF_EMOJI } }))),
-		await send("POST", "/write", 'door note="cut \xf0\x9f"'),
 		await send("POST", "/socket/longpoll", '[null,"1","phoenix","heartbeat",{"a":"\xfc"}]'),
 	])
 		expect([Math.floor(status / 100), body]).toEqual([4, expect.stringMatching(CAUSE)]);
@@ -155,7 +153,7 @@ it("rejects one value or a topic over MQTT, and keeps the connection and the oth
 		device.client.publishAsync(topic, Buffer.from(payload, "latin1"), { qos: 1 });
 	// The parser reads invalid UTF-8 in a topic as U+FFFD.
 	await publish("sensocto/latin/K\ufffdche", "1");
-	await publish("sensocto/latin", '{"note":"cut \xf0\x9f","heartrate":61}');
+	await publish("sensocto/latin", JSON.stringify({ note: HALF_EMOJI, heartrate: 61 }));
 	await expect
 		.poll(() => device.messages.map((message) => message.text))
 		.toEqual([expect.stringMatching(CAUSE), expect.stringMatching(CAUSE)]);

@@ -1,4 +1,4 @@
-import { fieldText } from "../recording/text-stream.ts";
+import { decodeText } from "../recording/decode-text.ts";
 
 /** An annotation in an EDF+ recording. */
 export interface EdfAnnotation {
@@ -24,8 +24,12 @@ export function readAnnotations(bytes: Uint8Array): {
 } {
 	const notes: EdfAnnotation[] = [];
 	let start: number | null = null;
-	for (const list of fieldText(bytes).split("\0")) {
-		const [times = "", ...texts] = list.split(TEXT);
+	for (let from = 0; from < bytes.length; from++) {
+		if (bytes[from] === 0) continue;
+		const end = bytes.indexOf(0, from);
+		const list = bytes.subarray(from, end < 0 ? undefined : end);
+		from += list.length;
+		const [times = "", ...texts] = decodeText(list).split(TEXT);
 		const [first = "", durationText] = times.split(DURATION);
 		if (!/^[+-]\d/.test(first)) continue;
 		const onset = numberOf(first);

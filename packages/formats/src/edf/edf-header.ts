@@ -1,7 +1,7 @@
 import { phrase } from "@sensocto/protocol";
 import type { ByteStream } from "../recording/byte-stream.ts";
+import { decodeText } from "../recording/decode-text.ts";
 import type { Device } from "../recording/recording.ts";
-import { fieldText } from "../recording/text-stream.ts";
 import { unreadable } from "../recording/unreadable.ts";
 
 /** One signal of an EDF or BDF file. */
@@ -47,7 +47,7 @@ const MAX_SIGNALS = 4_096;
 const MAX_RECORD = 64_000_000;
 
 /** Decodes a field. Some writers pad with zero bytes instead of spaces. */
-const textOf = (bytes: Uint8Array): string => fieldText(bytes).replaceAll("\0", " ").trim();
+const textOf = (bytes: Uint8Array): string => decodeText(bytes.map((byte) => byte || 0x20)).trim();
 
 /** Parses a numeric field. Some writers use the decimal comma of their locale. */
 const numberOf = (text: string): number => (text === "" ? Number.NaN : Number(text.replace(",", ".")));

@@ -1,10 +1,10 @@
 import { readFile } from "node:fs/promises";
 import { parseArgs } from "node:util";
 import { systemClock } from "@sensocto/client";
+import { decodeText } from "@sensocto/formats/text";
 import { readReadyMadeScenario, readyMadeScenarioNames } from "../ready-made-scenarios.ts";
 import { isSpeed, SPEED_LIMITS } from "../runtime/signal-clock.ts";
 import { SimulationRun } from "../runtime/simulation-run.ts";
-import { decodeText } from "../scenario/decode-text.ts";
 import { loadScenario } from "../scenario/load-scenario.ts";
 import { type Scenario, summarise } from "../scenario/scenario.ts";
 import { ScenarioError } from "../scenario/scenario-error.ts";

@@ -27,7 +27,11 @@ export function loadScenario(text: string): Scenario {
 	if (text.trim() === "")
 		throw new ScenarioError([{ line: 1, column: 1, path: "", message: "the scenario is empty" }]);
 	const lines = new LineCounter();
-	const document = parseDocument(text, { lineCounter: lines, prettyErrors: false });
+	// The parser does not support lines that end with CR alone.
+	const document = parseDocument(text.replace(/\r(?!\n)/g, "\n"), {
+		lineCounter: lines,
+		prettyErrors: false,
+	});
 	const [first] = document.errors.toSorted((a, b) => a.pos[0] - b.pos[0]);
 	// Report only the first syntax error, because later ones are usually caused by it.
 	if (first !== undefined) {

@@ -1,6 +1,7 @@
-import { isAscii, isUtf8 } from "node:buffer";
+import { isAscii } from "node:buffer";
 import { unzipSync } from "node:zlib";
-import { BYTE_ESCAPE, PAYLOAD_LIMITS, tooLarge, unreadable } from "@sensocto/formats/messages";
+import { PAYLOAD_LIMITS, tooLarge, unreadable } from "@sensocto/formats/messages";
+import { decodeText } from "@sensocto/formats/text";
 import { viewOf } from "./byte-cursor.ts";
 
 /** The first bytes of gzip (RFC 1952) and of deflate with a zlib header (RFC 1950). */
@@ -9,7 +10,7 @@ const COMPRESSED = [0x1f8b, 0x7801, 0x785e, 0x789c, 0x78da];
 const isCompressed = (bytes: Buffer): boolean =>
 	bytes.length >= 2 && COMPRESSED.includes(bytes.readUInt16BE());
 
-const UTF_8 = new TextDecoder();
+const UTF_16_MARKS = [0xfffe, 0xfeff];
 
 /** Binary formats by their first bytes, in hexadecimal. */
 const BINARY: readonly (readonly [start: RegExp, name: string])[] = [
@@ -28,7 +29,7 @@ const HIGH_BITS = 0x80808080 | 0;
 export type Content = Buffer | string;
 
 /**
- * Decodes a payload to text. Compression (gzip or deflate) and UTF-16 are detected from the first bytes, because MQTT has
+ * Decodes a payload to text. Compression (gzip or deflate) and the encoding are detected from the bytes, because MQTT has
  * no headers. ASCII stays in its buffer, because V8 maps new memory for each large string.
  *
  * @throws SensoctoError `unreadable_data` for binary or damaged data, `data_too_large` if it unpacks to too many bytes
@@ -37,22 +38,26 @@ export function unpack(payload: Buffer | string): Content {
 	if (typeof payload === "string") return payload.replace(/^\uFEFF/, "");
 	const bytes = isCompressed(payload) ? decompress(payload) : payload;
 	if (isPlainAscii(bytes)) return bytes;
-	const start = bytes.toString("hex", 0, 4);
-	const encoding = start.startsWith("fffe") ? "utf-16le" : start.startsWith("feff") ? "utf-16be" : "utf-8";
-	const decoder = encoding === "utf-8" ? UTF_8 : new TextDecoder(encoding);
-	const decoded = decoder.decode(bytes);
+	if (isBinary(bytes)) throw binaryData(bytes);
+	const decoded = decodeText(bytes);
 	// Firmware often sends the terminator of a C string.
 	const text = decoded.endsWith("\0") ? decoded.slice(0, -1) : decoded;
+	if (CONTROL.test(text)) throw binaryData(bytes);
+	return text;
+}
+
+/** Recognises binary data that could pass for text: 16-bit integers for UTF-16, and CBOR for Windows-1252. */
+function isBinary(bytes: Buffer): boolean {
+	if (bytes.length >= 2 && UTF_16_MARKS.includes(bytes.readUInt16BE())) return false;
+	if (bytes[0]! >= 0x80 && bytes.toString("utf8", 0, 4).startsWith("\uFFFD")) return true;
+	const zero = bytes.indexOf(0);
+	return zero >= 0 && zero < bytes.length - 1;
+}
+
+function binaryData(bytes: Buffer): Error {
+	const start = bytes.toString("hex", 0, 4);
 	const format = BINARY.find(([pattern]) => pattern.test(start))?.[1];
-	if (format !== undefined) throw unreadable(format);
-	if (CONTROL.test(text) || text.startsWith("\uFFFD"))
-		throw unreadable(`binary data such as CBOR or Protocol Buffers (it starts with 0x${start})`);
-	if (encoding !== "utf-8" || isUtf8(bytes)) return text;
-	// Invalid bytes become lone surrogates, so that only the values that contain them are restored or rejected.
-	const isSingleByte = text.length === bytes.length - Number(bytes.at(-1) === 0);
-	return text.replaceAll("\uFFFD", (_, at: number) =>
-		isSingleByte ? String.fromCharCode(BYTE_ESCAPE + bytes[at]!) : "\uDFFD",
-	);
+	return unreadable(format ?? `binary data such as CBOR or Protocol Buffers (it starts with 0x${start})`);
 }
 
 /** Whether there are at least four bytes, and all are ASCII but not {@link CONTROL}. Checks four bytes at a time. */
