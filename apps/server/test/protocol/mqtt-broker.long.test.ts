@@ -153,7 +153,7 @@ describe.skipIf(findProgram("mosquitto") === undefined)("a restricted account", 
 		await expect.poll(() => reader.values(JSON.parse(config()!.text).state_topic), WITHIN).toContain(7);
 	});
 
-	it("announces nothing if it may not write the states, and logs their topics", async () => {
+	it("still publishes live values if it may not write the states, and logs their topics", async () => {
 		const { reader, server } = await publishWithAccount("sensocto-live/+/+");
 		await expectOnlyLiveValues(server, reader);
 	});
@@ -167,7 +167,8 @@ async function expectOnlyLiveValues(server: TestServer, reader: MqttSubscriber):
 		},
 		{ timeoutMs: WITHIN.timeout },
 	);
-	expect(reader.messages.filter(({ topic }) => topic.endsWith("/config"))).toEqual([]);
+	await expect.poll(() => reader.messages.some(({ topic }) => topic.endsWith("/config")), WITHIN).toBe(true);
+	expect(reader.messages.filter(({ topic }) => topic.endsWith("/json"))).toEqual([]);
 	expect(server.process.output).toMatch(/homeassistant\/sensocto\/\w+\/#/);
 }
 
@@ -200,7 +201,8 @@ describe.skipIf(findProgram("mosquitto") === undefined)(
 			const guard = createServer((outer) => {
 				const inner = connect(Number(new URL(broker.url).port), "127.0.0.1");
 				outer.on("data", (bytes) =>
-					bytes.includes("MQTT\x05") || bytes.includes("homeassistant/sensocto/")
+					// An announcement only quotes the forbidden topic in its payload.
+					bytes.includes("MQTT\x05") || /(?<!")homeassistant\/sensocto\//.test(bytes.toString("latin1"))
 						? outer.destroy()
 						: inner.write(bytes),
 				);

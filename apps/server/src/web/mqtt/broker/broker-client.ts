@@ -90,7 +90,7 @@ export class BrokerClient implements Worker {
 		if (!(await isForbidden(url, `${root}/-/-/json`, scope))) return false;
 		log.warn(
 			{ filter: `${root}/#` },
-			"the MQTT broker forbids the topics of retained states; nothing is announced to Home Assistant until the account may write them",
+			"the MQTT broker forbids the topics of retained states; Home Assistant's entities stay unavailable until the account may write them",
 		);
 		return true;
 	}
@@ -103,7 +103,6 @@ export class BrokerClient implements Worker {
 		this.#ids ??= await this.#context.installationIds();
 		const lasting = { announced: this.#announced, ...this.#ids };
 		const areStatesForbidden = await this.#areStatesForbidden(this.#ids, scope);
-		const context = areStatesForbidden ? { ...this.#context, discoveryPrefix: null } : this.#context;
 		if (scope.signal.aborted) return "";
 		const client = await connectToBroker(url);
 		const { promise: ended, resolve } = Promise.withResolvers<string>();
@@ -123,7 +122,13 @@ export class BrokerClient implements Worker {
 			const retains = this.#unconfirmed < MAX_UNCONFIRMED;
 			if (!retains) log.warn("the MQTT broker seems to forbid retained states; continuing without them");
 			try {
-				this.#session = session = new BrokerSession(context, client, identity, lasting, retains);
+				this.#session = session = new BrokerSession(
+					this.#context,
+					client,
+					identity,
+					{ ...lasting, areStatesForbidden },
+					retains && !areStatesForbidden,
+				);
 				session.start();
 			} catch (error) {
 				return fail(error);

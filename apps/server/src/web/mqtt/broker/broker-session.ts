@@ -39,7 +39,9 @@ export class BrokerSession {
 		context: BrokerSessionContext,
 		client: MqttClient,
 		identity: Identity,
-		states: Pick<BrokerPublisherContext, "announced" | "installation" | "instance">,
+		states: Pick<BrokerPublisherContext, "announced" | "installation" | "instance"> & {
+			readonly areStatesForbidden: boolean;
+		},
 		retains: boolean,
 	) {
 		this.#retains = retains;
@@ -51,7 +53,10 @@ export class BrokerSession {
 			...states,
 			bufferedBytes: () => client.stream.writableLength,
 			publish: (topic, payload) => client.publish(topic, payload),
-			retain: (topic, payload) => client.publish(topic, payload, { retain: retains }),
+			retain: (topic, payload) => {
+				if (!states.areStatesForbidden || topic.endsWith("/config"))
+					client.publish(topic, payload, { retain: retains });
+			},
 			failed: () => client.stream.destroy(),
 		});
 		if (context.published.length > 0 && context.discoveryPrefix !== null)
