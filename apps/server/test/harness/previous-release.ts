@@ -15,9 +15,6 @@ const run = promisify(execFile);
 /** The commit of the latest release. */
 export const PREVIOUS_RELEASE = "043d9ec7";
 
-/** The commits of the last two releases. */
-export const LAST_RELEASES = ["f60cb778", PREVIOUS_RELEASE];
-
 /** A release's source with its own production dependencies. */
 export interface InstalledRelease {
 	/** All tests share it. A test that changes the installation must work on a copy. */

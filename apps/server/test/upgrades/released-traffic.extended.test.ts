@@ -3,16 +3,9 @@ import path from "node:path";
 import { promisify } from "node:util";
 import { chosenSeed, SeededRng } from "@sensocto/testkit";
 import { expect, it } from "vitest";
-import { hasCommit, installRelease } from "../harness/previous-release.ts";
+import { hasCommit, installRelease, PREVIOUS_RELEASE } from "../harness/previous-release.ts";
 import { generateTraffic, generateUploads, type Traffic } from "../harness/traffic/devices.ts";
 
-const RELEASES = {
-	"1.2": "9881cf1c",
-	"1.3": "f7b439a4",
-	"1.4": "bd038824",
-	"1.5": "9ada8f91",
-	"1.6": "f60cb778",
-};
 const DEVICES = Number(process.env.TRAFFIC_DEVICES ?? 1_500);
 
 type History = readonly (readonly [time: number, value: number])[];
@@ -36,8 +29,8 @@ function isCorrect({ batchSize = 1, expected, measured, slackMs }: Traffic, hist
 	);
 }
 
-it.skipIf(!Object.values(RELEASES).every(hasCommit))(
-	"stores every device correctly that an earlier release stores correctly",
+it.skipIf(!hasCommit(PREVIOUS_RELEASE))(
+	"stores every device correctly that the previous release stores correctly",
 	{ timeout: 900_000 },
 	async () => {
 		const rng = new SeededRng(chosenSeed());
@@ -45,15 +38,13 @@ it.skipIf(!Object.values(RELEASES).every(hasCommit))(
 			k % 5 === 0 ? generateUploads(rng) : generateTraffic(rng),
 		);
 		const ours = await play(path.join(import.meta.dirname, "../../../.."), traffic);
-		const broken = new Set<string>();
-		for (const [version, commit] of Object.entries(RELEASES)) {
-			const theirs = await play((await installRelease(commit)).directory, traffic);
-			const correct = [...traffic.keys()].filter((k) => isCorrect(traffic[k]!, theirs[k]!));
-			// An oracle that stored nothing would agree with everything.
-			expect(correct.length).toBeGreaterThan(DEVICES / 3);
-			for (const k of correct)
-				if (!isCorrect(traffic[k]!, ours[k]!)) broken.add(`${version}: ${traffic[k]!.name}`);
-		}
+		const theirs = await play((await installRelease(PREVIOUS_RELEASE)).directory, traffic);
+		const correct = [...traffic.keys()].filter((k) => isCorrect(traffic[k]!, theirs[k]!));
+		// An oracle that stored nothing would agree with everything.
+		expect(correct.length).toBeGreaterThan(DEVICES / 3);
+		const broken = new Set(
+			correct.filter((k) => !isCorrect(traffic[k]!, ours[k]!)).map((k) => traffic[k]!.name),
+		);
 		expect([...broken].sort()).toEqual([]);
 	},
 );

@@ -9,13 +9,14 @@ import { MIGRATIONS } from "../../src/infrastructure/database/all-migrations.ts"
 import { readAccess } from "../../src/infrastructure/database/embedded/cluster-access.ts";
 import { connection } from "../../src/infrastructure/database/embedded/embedded-postgres.ts";
 import { isAlive, readPostmaster } from "../../src/infrastructure/database/embedded/postmaster-pid.ts";
-import { hasCommit, LAST_RELEASES } from "../harness/previous-release.ts";
+import { hasCommit, PREVIOUS_RELEASE } from "../harness/previous-release.ts";
 import { problemsDuring } from "../harness/steady-traffic.ts";
 import { serverSettings, TestServer, temporaryDirectory } from "../launch-server.ts";
 
 // Operators have one folder, in which npm replaces the files of the running server. These tests use their commands.
 
 const ROOT = path.join(import.meta.dirname, "../../../..");
+const RELEASES = ["f60cb778", PREVIOUS_RELEASE];
 const TIMEOUT_MS = 1_200_000;
 /** An operator's PATH, without this checkout's programs and without a PostgreSQL that would take precedence. */
 const PATH = process.env
@@ -100,47 +101,43 @@ async function expectUpgrade(folder: string, [command, ...args]: string[], upgra
 	await waitUntil(() => !isAlive(pid), { what: "the end of the database" });
 }
 
-const isSkipped = process.platform !== "linux" || !LAST_RELEASES.every(hasCommit);
+const isSkipped = process.platform !== "linux" || !RELEASES.every(hasCommit);
 let currentFile: string | undefined;
 
-describe.skipIf(isSkipped).each(LAST_RELEASES)(
-	"upgrading %s in place",
-	{ timeout: TIMEOUT_MS },
-	(release) => {
-		let releasedFile: string;
+describe.skipIf(isSkipped).each(RELEASES)("upgrading %s in place", { timeout: TIMEOUT_MS }, (release) => {
+	let releasedFile: string;
 
-		it("works in a checkout, with `git checkout` and `npm run reload`", async () => {
-			const checkout = path.join(directory, `checkout-${release}`);
-			onTestFinished(() => rmSync(checkout, { recursive: true, force: true }), TIMEOUT_MS);
-			const current = await currentCommit();
-			await run(directory, ["git", "clone", "--shared", "--no-checkout", ROOT, checkout]);
-			await run(checkout, ["git", "checkout", release]);
-			await run(checkout, ["npm", "ci"]);
-			releasedFile = await pack(checkout, release);
-			await expectUpgrade(
-				checkout,
-				["node", "scripts/start.mjs"],
-				[
-					["git", "checkout", current],
-					["npm", "run", "reload"],
-				],
-			);
-			currentFile ??= await pack(checkout, "current");
-		});
+	it("works in a checkout, with `git checkout` and `npm run reload`", async () => {
+		const checkout = path.join(directory, `checkout-${release}`);
+		onTestFinished(() => rmSync(checkout, { recursive: true, force: true }), TIMEOUT_MS);
+		const current = await currentCommit();
+		await run(directory, ["git", "clone", "--shared", "--no-checkout", ROOT, checkout]);
+		await run(checkout, ["git", "checkout", release]);
+		await run(checkout, ["npm", "ci"]);
+		releasedFile = await pack(checkout, release);
+		await expectUpgrade(
+			checkout,
+			["node", "scripts/start.mjs"],
+			[
+				["git", "checkout", current],
+				["npm", "run", "reload"],
+			],
+		);
+		currentFile ??= await pack(checkout, "current");
+	});
 
-		it("works with a packed file, with `npm install` and `sensocto reload`", async () => {
-			const folder = path.join(directory, `installed-${release}`);
-			onTestFinished(() => rmSync(folder, { recursive: true, force: true }), TIMEOUT_MS);
-			mkdirSync(folder);
-			await run(folder, ["npm", "install", "--prefix", folder, releasedFile]);
-			await expectUpgrade(
-				folder,
-				[path.join(folder, "node_modules/.bin/sensocto"), "start"],
-				[
-					["npm", "install", currentFile!],
-					["npx", "--no", "sensocto", "reload"],
-				],
-			);
-		});
-	},
-);
+	it("works with a packed file, with `npm install` and `sensocto reload`", async () => {
+		const folder = path.join(directory, `installed-${release}`);
+		onTestFinished(() => rmSync(folder, { recursive: true, force: true }), TIMEOUT_MS);
+		mkdirSync(folder);
+		await run(folder, ["npm", "install", "--prefix", folder, releasedFile]);
+		await expectUpgrade(
+			folder,
+			[path.join(folder, "node_modules/.bin/sensocto"), "start"],
+			[
+				["npm", "install", currentFile!],
+				["npx", "--no", "sensocto", "reload"],
+			],
+		);
+	});
+});

@@ -89,8 +89,10 @@ function randomPlot(rng: SeededRng): Plot {
 
 function stepOf(reading: Reading, format: ReturnType<Source>): Step {
 	const messages = format(reading);
-	if (reading.kind !== "empty") return { ...reading, messages };
-	return { ...reading, messages: messages.with(-1, { ...messages.at(-1)!, payload: "" }) };
+	const inUnit = (unit: string) => JSON.stringify(format({ ...reading, unit, announces: true }));
+	const step = { ...reading, messages, statesUnit: inUnit(reading.unit) !== inUnit("other") };
+	if (reading.kind !== "empty") return step;
+	return { ...step, messages: messages.with(-1, { ...messages.at(-1)!, payload: "" }) };
 }
 
 /** Returns a reading for each round. The last one is higher than all ordinary ones, so that it raises the alarm. */

@@ -35,7 +35,7 @@ export const HTTP_SOURCES: Readonly<Record<string, Source>> = {
 	})),
 
 	"JSON records": posting((name, { isNeighbour, unit, value }) => [
-		...(isNeighbour ? [{ name: "uptime", value: 7, unit: "h" }] : []),
+		...(isNeighbour ? [{ name: "uptime", value: 7, unit: "s" }] : []),
 		{ name, value, unit },
 	]),
 

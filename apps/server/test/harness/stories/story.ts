@@ -45,6 +45,8 @@ export type Source = (device: Device, rng: SeededRng) => (reading: Reading) => M
 /** A reading and its messages. */
 export interface Step extends Reading {
 	readonly messages: readonly Message[];
+	/** Whether its messages, or an earlier announcement, state the unit. */
+	readonly statesUnit: boolean;
 }
 
 /** The life of one device. */

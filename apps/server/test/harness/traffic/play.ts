@@ -14,7 +14,7 @@ const ownRig = new URL(`../../../../../${RIG}`, import.meta.url).href;
 const fakeClock = new URL("../../../../../packages/testkit/src/fake-clock.ts", import.meta.url).href;
 const releasedRig = pathToFileURL(path.join(process.argv[2]!, RIG)).href;
 
-// Version 1.2 has no rig, so today's rig imports the modules of each release.
+// Today's rig imports the modules of the release, so that both versions get the same calls.
 registerHooks({
 	resolve(specifier, context, next) {
 		// The rest of the test kit needs development dependencies, which a release is installed without.
