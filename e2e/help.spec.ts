@@ -24,12 +24,6 @@ test("the manual loads only when it is opened, and its search leads to a section
 	await expect(page.getByRole("heading", { name: "Waiting room" })).toBeInViewport();
 });
 
-test("the URL of a merged page leads to the same section", async ({ page }) => {
-	await page.goto("/help/scaling#several-cores");
-	await expect(page.getByRole("heading", { level: 1 })).toHaveText("Scaling and clusters");
-	await expect(page.getByRole("heading", { name: "Several cores" })).toBeInViewport();
-});
-
 test("the manual links to its pages outside `docs`", async ({ page }) => {
 	for (const [from, link, title] of [
 		["novelty", "formulas", "Formulas of the novelty detector"],

@@ -42,25 +42,6 @@ export function columnTime(t0: number, column: SampleColumn, index: number): num
 	return Math.trunc(sampleTime(t0, column, index));
 }
 
-/**
- * Returns the attribute and time of the newest sample, assuming that each column ends with its newest sample.
- *
- * Returns undefined if the columns are empty.
- */
-export function newestInColumns({
-	columns,
-	t0,
-}: MeasurementColumns): { attributeId: string; time: number } | undefined {
-	let newest: { attributeId: string; time: number } | undefined;
-	for (const attributeId of Object.keys(columns)) {
-		const column = columns[attributeId]!;
-		if (column.v.length === 0) continue;
-		const time = columnTime(t0, column, column.v.length - 1);
-		if (newest === undefined || time >= newest.time) newest = { attributeId, time };
-	}
-	return newest;
-}
-
 /** Expands one column to measurements. */
 export function columnMeasurements(t0: number, attributeId: string, column: SampleColumn): Measurement[] {
 	return column.v.map((payload, index) => ({

@@ -3,23 +3,10 @@ import path from "node:path";
 import { ERRORS } from "@sensocto/protocol";
 import { describe, expect, it } from "vitest";
 import { generatedPages } from "../../../../scripts/docs/generated-pages.ts";
-import { MOVED_PAGES } from "../../../web/src/routes/help/moved-pages.ts";
 import { matchRoute } from "../../../web/src/stores/navigation/route-match.ts";
 
 const ROOT = path.join(import.meta.dirname, "../../../..");
 const IMAGES = path.join(ROOT, "docs", "images");
-
-/** The pages that released versions serve under `/help`. */
-const RELEASED_PAGES = `
-	accounts adaptive alarms analysis api-rooms api-sensors attribute-types backup benchmarks calls cluster
-	configuration deployment development errors file-storage files guide-group-host guide-maker
-	guide-participant guide-researcher hosted-postgresql http-and-mqtt installation integrations limits
-	live-values monitoring novelty phone platforms privacy protocol-calls protocol-devices
-	protocol-encodings protocol-viewers protocol recipes room-storage rooms scaling sensors sessions
-	synchrony troubleshooting upgrading web-ui
-`
-	.trim()
-	.split(/\s+/);
 
 /** Reads a Markdown file without its fenced code blocks. */
 const prose = (file: string): string => readFileSync(file, "utf8").replace(/^\s*```[\s\S]*?^\s*```/gm, "");
@@ -64,11 +51,6 @@ describe("the documentation", () => {
 	it("lists every error code once", () => {
 		const rows = prose(path.join(ROOT, "docs", "errors.md")).matchAll(/^\| `(\w+)`/gm);
 		expect(Array.from(rows, (row) => row[1]).sort()).toEqual(Object.keys(ERRORS).sort());
-	});
-
-	it("keeps the URL of every released page", () => {
-		const files = RELEASED_PAGES.map((name) => `${MOVED_PAGES.get(name) ?? name}.md`);
-		expect(files.filter((file) => !existsSync(path.join(ROOT, "docs", file)))).toEqual([]);
 	});
 
 	it("has no broken relative links or anchors", () => {

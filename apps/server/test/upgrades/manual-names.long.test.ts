@@ -78,13 +78,17 @@ function channelEvents({ directory }: Version, manual: string): Name[] {
 	return events.filter((event) => source.includes(`"${event}"`)).map((event) => [event]);
 }
 
+/** The manual's own pages, whose URLs under `/help` appear in error messages. */
+const pages = ({ directory }: Version): Name[] =>
+	globSync("docs/*.md", { cwd: directory }).map((page) => [page]);
+
 describe.skipIf(!hasCommit(PREVIOUS_RELEASE))("the names in the latest release's manual", () => {
 	let released: InstalledRelease;
 	let manual: string;
 	beforeAll(async () => {
 		released = await installRelease(PREVIOUS_RELEASE);
-		const pages = ["README.md", "docs/*.md", "examples/*.ts", "packages/client/README.md"];
-		manual = withoutParameters(read(released.directory, pages, ["docs/upgrading*"]));
+		const files = ["README.md", "docs/*.md", "examples/*.ts", "packages/client/README.md"];
+		manual = withoutParameters(read(released.directory, files, ["docs/upgrading*"]));
 	}, 300_000);
 
 	const isShown = (text: string): boolean =>
@@ -96,6 +100,7 @@ describe.skipIf(!hasCommit(PREVIOUS_RELEASE))("the names in the latest release's
 		["settings", settings],
 		["commands", commands],
 		["channel events", channelEvents],
+		["pages", pages],
 	] as const)("still exist: %s", { timeout: 120_000 }, async (_, namesOf) => {
 		const shown = (await namesOf(released, manual)).filter(([, ...texts]) => texts.every(isShown));
 		const present = new Set([...(await namesOf(CURRENT, manual)).map(([name]) => name), ...REMOVED]);

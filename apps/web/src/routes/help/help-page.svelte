@@ -5,7 +5,6 @@ import type { PageProps } from "../pages.ts";
 import ManualArticle from "./manual-article.svelte";
 import { CONTENTS } from "./manual-contents.ts";
 import { PAGES } from "./manual-pages.ts";
-import { MOVED_PAGES } from "./moved-pages.ts";
 import { searchManual } from "./search-manual.ts";
 
 const { params }: PageProps = $props();
@@ -16,7 +15,7 @@ const GROUPS = ["Getting started", "Using Sensocto", "Running a server", "Refere
 const MAX_QUERY = 200;
 
 const name = $derived(params.page ?? "");
-const page = $derived(PAGES.get(MOVED_PAGES.get(name) ?? name));
+const page = $derived(PAGES.get(name));
 const query = $derived(router.query.get("q") ?? "");
 const matches = $derived(query.trim() === "" ? undefined : searchManual(query.slice(0, MAX_QUERY)));
 </script>

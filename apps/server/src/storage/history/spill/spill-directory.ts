@@ -15,8 +15,7 @@ const LOCK = "lock";
  *
  * 1. Each process creates its own subfolder with its first spill file and holds a file lock in it. The OS releases the
  *    lock however the process exits. The next process to start adopts any unlocked subfolder.
- * 2. A process also claims its subfolder's path with `claimPath`. Servers of the first release, which may still be
- *    shutting down, use only that mechanism.
+ * 2. A process also claims its subfolder's path with `claimPath`, which protects an adopted subfolder on Windows.
  */
 export class SpillDirectory {
 	readonly #root: string;

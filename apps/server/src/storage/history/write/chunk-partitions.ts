@@ -50,9 +50,6 @@ export function partitionName(day: number): string {
 	return `sensor_attribute_chunks_p${new Date(day * DAY_MS).toISOString().slice(0, 10).replaceAll("-", "")}`;
 }
 
-/** The partition of the days that have none of their own. */
-export const DEFAULT_PARTITION = "sensor_attribute_chunks_default";
-
 async function create(client: pg.ClientBase, day: number): Promise<void> {
 	const name = partitionName(day);
 	const from = `'${new Date(day * DAY_MS).toISOString()}'`;
