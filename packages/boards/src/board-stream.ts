@@ -1,6 +1,6 @@
 import { type AttributeDescription, DurableStream, type SensoctoSocket } from "@sensocto/client";
 import type { Recipe } from "@sensocto/formats";
-import { convertUnit, findAttributeType, SensoctoError } from "@sensocto/protocol";
+import { SensoctoError } from "@sensocto/protocol";
 import type { DeviceRecipe } from "@sensocto/protocol/schemas";
 import {
 	type BoardOutput,
@@ -187,42 +187,21 @@ export class BoardStream {
 			const own = byField.get(signal.field);
 			if (own === undefined) continue;
 			this.#declare(signal);
-			const convert = this.#converterOf(signal);
-			for (const { timeMs, value } of own)
-				this.stream.record(signal.attributeId, typeof value === "number" ? convert(value) : value, timeMs);
+			for (const { timeMs, value } of own) this.stream.record(signal.attributeId, value, timeMs);
 		}
 	}
 
-	/** Returns the conversion to the unit in which a signal is shown. An owner's new label alone converts nothing. */
-	#converterOf({ attributeId, unit }: BoardSignal): (value: number) => number {
-		const { shown, stored } = this.#unitsOf(attributeId) ?? {};
-		if (!unit || !shown || unit === stored || unit === shown) return (value) => value;
-		return (value) => convertUnit(value, unit, shown) ?? value;
-	}
-
-	#unitsOf(attributeId: string): DeviceRecipe["units"][string] | undefined {
-		return Object.hasOwn(this.#stored.units, attributeId) ? this.#stored.units[attributeId] : undefined;
-	}
-
-	#declare({ attributeId, field, rateHz, type, unit: ownUnit }: BoardSignal): void {
+	#declare({ attributeId, field, rateHz, type, unit }: BoardSignal): void {
 		const before = this.#attributes[attributeId];
 		const nowMs = this.#socket.clock.now();
 		// The server ignores a rate of 0.
 		const rate = rateHz ?? 0;
 		const hasNewRate = Math.abs(rate - (before?.sampling_rate ?? 0)) > RATE_CHANGE.fraction * rate;
 		const isDue = nowMs - (this.#declaredAtMs.get(attributeId) ?? 0) >= RATE_CHANGE.afterMs;
-		if (before?.attribute_type === type && !(hasNewRate && isDue)) return;
-		// The server would convert the values of a signal that is declared in another unit than before.
-		const known = this.#unitsOf(attributeId)?.stored ?? before?.unit ?? ownUnit;
-		// A board's waveform is usually the raw output of a converter, and not in the type's default unit.
-		const { unit: defaultUnit, waveform } = findAttributeType(type) ?? {};
-		const unit = known ?? (waveform && defaultUnit ? "a.u." : undefined);
-		const metadata = {
-			attribute_type: type,
-			sampling_rate: rate,
-			display_name: field,
-			...(unit && { unit }),
-		};
+		const metadata = { suggested_type: type, sampling_rate: rate, display_name: field, unit: unit ?? "" };
+		if (before?.suggested_type === type && before.unit === metadata.unit && !(hasNewRate && isDue)) return;
+		// The samples so far are in the previous unit.
+		if (before !== undefined && before.unit !== metadata.unit) this.stream.flush();
 		this.#attributes[attributeId] = metadata;
 		this.#declaredAtMs.set(attributeId, nowMs);
 		const update = { action: "register", attribute_id: attributeId, metadata };

@@ -2,8 +2,10 @@ import type { RoomAudience } from "@sensocto/protocol";
 
 /** An attribute that a sensor declares. */
 export interface AttributeDescription {
-	/** Type from the attribute catalogue, e.g. `ecg`. */
-	attribute_type: string;
+	/** Type from the attribute catalogue, e.g. `ecg`. It states the type's unit, unless `unit` is set. */
+	attribute_type?: string;
+	/** Like `attribute_type`, for a device that does not know the unit of its numbers. */
+	suggested_type?: string;
 	/** Samples per second. */
 	sampling_rate: number;
 	unit?: string;

@@ -1,4 +1,3 @@
-export { assumedUnits, noteAssumedUnit } from "./columns/assumed-units.ts";
 export { fieldIndex, storedForm } from "./columns/stored-form.ts";
 export { type HoldsUntil, inSteps, isState, type Steps } from "./export/in-steps.ts";
 export {
@@ -21,7 +20,7 @@ export {
 export { type AppliedRow, apply, choosesRows } from "./recipe/apply.ts";
 export { applyColumn, type ColumnReader, columnOf } from "./recipe/apply-column.ts";
 export { type CheckedSignal, check, type Finding } from "./recipe/check.ts";
-export { isKnownUnit, QUANTITIES, unitOfName } from "./recipe/name-units.ts";
+export { bracketedUnit } from "./recipe/name-units.ts";
 export type { Recipe, RecipeColumn } from "./recipe/recipe.ts";
 export { splitFields } from "./recipe/row-fields.ts";
 export { rowPaths } from "./recipe/select-rows.ts";

@@ -1,14 +1,12 @@
 // The reader of device messages. It has its own entry point, so that browsers load it only for a file that needs it.
 
-export { EntityLines, isEntityLine } from "./message/entity-lines.ts";
+export { addEntityLine, isEntityLine } from "./message/entity-lines.ts";
 export { hasField, isNumeric, numberIn } from "./message/field-values.ts";
 export { Flattener } from "./message/flatten.ts";
-export { BYTE_ESCAPE } from "./message/latin-1.ts";
 export { addFields, addPoint, MAX_LINE, type Point, parseLine } from "./message/line-protocol.ts";
 export { checkLines, PAYLOAD_LIMITS, tooLarge, unreadable } from "./message/payload-limits.ts";
 export { JsonReader, type Target } from "./message/read-json.ts";
 export {
-	BYPASSED,
 	type KnownAttribute,
 	type KnownAttributes,
 	type Misfit,

@@ -59,12 +59,19 @@ export { partitionPoint } from "./partition-point.ts";
 export { type PayloadProblem, payloadProblem } from "./payload-size.ts";
 export * from "./phrase.ts";
 export * from "./read-each.ts";
+export type { ReaderUnits } from "./reading/component-reader.ts";
 export {
 	describeExpected,
 	describeReceived,
 } from "./reading/describe-value.ts";
 export { typeByValue, unitByValue } from "./reading/first-value.ts";
-export { isMissing, type NumberText, readNumberText } from "./reading/number-text.ts";
+export {
+	isMissing,
+	isNumberText,
+	isUnitAfterNumber,
+	type NumberText,
+	readNumberText,
+} from "./reading/number-text.ts";
 export { unfold } from "./reading/unfold.ts";
 export { ValueReader, valueReader } from "./reading/value-reader.ts";
 export * from "./room.ts";
@@ -113,7 +120,16 @@ export {
 export * from "./synchrony.ts";
 export * from "./time-units.ts";
 export * from "./topics.ts";
-export { convertUnit, isUnit, relateUnits, type UnitRelation, unitSymbol } from "./units/convert-unit.ts";
+export {
+	applyRelation,
+	convertUnit,
+	isSameUnit,
+	isUnit,
+	relateUnits,
+	type UnitRelation,
+	unitSymbol,
+} from "./units/convert-unit.ts";
+export { decideUnit, nameWithUnit, type SignalUnits } from "./units/decide-unit.ts";
 export { combineScales, invertScale, isIdentityScale, type Scale, scaled } from "./units/scale.ts";
 export { uuidV7 } from "./uuid-v7.ts";
 export * from "./viewer.ts";

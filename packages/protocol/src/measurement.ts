@@ -48,7 +48,7 @@ export type BatchProblem = "invalid_batch" | "batch_too_large";
  */
 export function readMeasurement(value: unknown): Measurement | MeasurementProblem {
 	if (typeof value !== "object" || value === null) return "missing_fields";
-	const { attribute_id, payload, timestamp, event } = value as Record<string, unknown>;
+	const { attribute_id, payload, timestamp, event, display_name } = value as Record<string, unknown>;
 	if (attribute_id === undefined || payload === undefined || timestamp === undefined) return "missing_fields";
 	if (!isAttributeId(attribute_id)) return "invalid_attribute_id";
 	const time = readTimestamp(timestamp);
@@ -60,6 +60,7 @@ export function readMeasurement(value: unknown): Measurement | MeasurementProble
 	if (time === timestamp && (event === undefined || typeof event === "string")) return value as Measurement;
 	const measurement: Measurement = { attribute_id, payload, timestamp: time };
 	if (typeof event === "string") measurement.event = event;
+	if (typeof display_name === "string") measurement.display_name = display_name;
 	return measurement;
 }
 

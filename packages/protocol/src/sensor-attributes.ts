@@ -1,19 +1,24 @@
 import { type AttributeName, readAttributeName } from "./attribute-name.ts";
-import { attributeType, typeOfAttribute } from "./catalogue/catalogue.ts";
+import type { AttributeType } from "./catalogue/attribute-type.ts";
+import { attributeType, OTHER_NUMBER, typeOfAttribute } from "./catalogue/catalogue.ts";
 import { inferAttributeType } from "./catalogue/infer.ts";
 import { readText } from "./ids.ts";
 import { isRecord, type JsonRecord } from "./json.ts";
 import { LIMITS } from "./limits.ts";
 import { typeByValue, unitByValue } from "./reading/first-value.ts";
+import { isSameUnit, relateUnits } from "./units/convert-unit.ts";
 
 /** Metadata that a device declares for one attribute. */
 export interface AttributeMetadata {
 	attribute_id: string;
 	attribute_type: string;
+	/** Set if the type is only a suggestion, for example by the name. It then states no unit. */
+	is_suggested?: true;
 	/** In Hz. 1 if the device declares none. */
 	sampling_rate: number;
 	/** Whether the device declared `sampling_rate`. If not, the catalogue's interval is the better estimate. */
 	sampling_rate_stated: boolean;
+	/** Empty if the sender rules out a unit that the name seems to state. */
 	unit?: string;
 	display_name?: string;
 	/** Set if the device computes the attribute from other measurements. */
@@ -35,14 +40,17 @@ export function emptyAttributes(): AttributeMap {
 export function readAttributeMetadata(attributeId: string, metadata: JsonRecord): AttributeMetadata {
 	const rate = metadata.sampling_rate;
 	const stated = typeof rate === "number" && rate > 0 && rate <= LIMITS.samplingRateHz;
+	const declared = readText(metadata.attribute_type, LIMITS.nameLength);
+	const type = declared ?? readText(metadata.suggested_type, LIMITS.nameLength);
 	const attribute: AttributeMetadata = {
 		attribute_id: attributeId,
-		attribute_type:
-			readText(metadata.attribute_type, LIMITS.nameLength)?.toLowerCase() ?? inferAttributeType(attributeId),
+		attribute_type: type?.toLowerCase() ?? inferAttributeType(attributeId),
 		sampling_rate: stated ? rate : DEFAULT_ATTRIBUTE_RATE,
 		sampling_rate_stated: stated,
 	};
-	const unit = readText(metadata.unit, LIMITS.unitLength);
+	if (declared === undefined) attribute.is_suggested = true;
+	const unit =
+		attribute.is_suggested && metadata.unit === "" ? "" : readText(metadata.unit, LIMITS.unitLength);
 	if (unit !== undefined) attribute.unit = unit;
 	const name = readText(metadata.display_name, LIMITS.nameLength);
 	if (name !== undefined) attribute.display_name = name;
@@ -67,14 +75,32 @@ export function inferredAttribute(attributeId: string, payload: unknown): Attrib
 	const declared = attributeType(inferAttributeType(attributeId, payload), payload).type;
 	const suggested = typeOfAttribute({ attribute_id: attributeId, attribute_type: declared }, payload);
 	const type = typeByValue(suggested, payload);
-	const unit = type.unit === null ? unitByValue(payload) : undefined;
+	const unit = type.shape === "structured" ? undefined : unitByValue(payload);
 	return {
 		attribute_id: attributeId,
 		attribute_type: type === suggested ? declared : type.type,
+		is_suggested: true,
 		sampling_rate: DEFAULT_ATTRIBUTE_RATE,
 		sampling_rate_stated: false,
 		...(unit !== undefined && { unit }),
 	};
+}
+
+/** Returns the unit of a signal whose sender states none. A type that the sender declares states its own. */
+export const unitOfType = ({ hasOneUnit, unit }: AttributeType, isSuggested = false): string | null =>
+	isSuggested && !hasOneUnit ? null : unit;
+
+/**
+ * Returns the type and the unit of a new signal with a suggested type. A unit of another quantity overrules the suggestion,
+ * so `memory` in MB is a plain number.
+ */
+export function fitUnit(type: AttributeType, unit: string): { type: AttributeType; unit: string } {
+	if (type.unit === null) return { type, unit };
+	// Breaths are not labelled as beats, although `/min` and `bpm` are the same unit.
+	if (type.hasOneUnit && isSameUnit(unit, type.unit)) return { type, unit: type.unit };
+	// A waveform can be measured indirectly, as breathing is by a force.
+	const isNumber = (type.shape === "scalar" && !type.waveform) || type.bare;
+	return { type: isNumber && relateUnits(unit, type.unit) === "different" ? OTHER_NUMBER : type, unit };
 }
 
 /**

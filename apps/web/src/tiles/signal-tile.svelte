@@ -1,4 +1,5 @@
 <script lang="ts">
+import { convertUnit } from "@sensocto/protocol";
 import { type Snippet, tick, untrack } from "svelte";
 import { heartRateInstead } from "../charts/readout/long-ecg.ts";
 import { attributeLabel, catalogued } from "../charts/readout/primary-attribute.ts";
@@ -50,7 +51,7 @@ const {
 	sensorId,
 	attributeId,
 	also,
-	paper = false,
+	paper: prefersPaper = false,
 	plotHeight = 74,
 	detailed = false,
 	handle: arranging,
@@ -66,8 +67,6 @@ const sending = new SendingWindow();
 let visible = $state(false);
 let width = $state(0);
 let handle = $state.raw<StreamHandle>();
-/** Duration that the plot shows. On ECG paper, it follows from the width, rounded up to full seconds. */
-const spanMs = $derived(paper ? Math.ceil(width / PAPER_PX_PER_MS / 1_000) * 1_000 : viewClock.windowMs);
 const stream = new FilledStream(
 	() => handle?.buffer,
 	() => spanMs,
@@ -83,6 +82,10 @@ const attributeKey = $derived.by(() => {
 });
 const attribute = $derived(sensor?.attributes.find((candidate) => candidate.attribute_id === attributeKey));
 const type = $derived(attribute && catalogued(attribute));
+/** The paper's scale is in mV, so it needs a signal with a known voltage. */
+const paper = $derived(prefersPaper && convertUnit(1, attribute?.unit ?? "", "mV") !== undefined);
+/** Duration that the plot shows. On ECG paper, it follows from the width, rounded up to full seconds. */
+const spanMs = $derived(paper ? Math.ceil(width / PAPER_PX_PER_MS / 1_000) * 1_000 : viewClock.windowMs);
 const colorOf = viewColors();
 const token = $derived(attribute?.color ? seriesStyle(sensorKey, attribute.color).token : colorOf(sensorKey));
 const fields = $derived(type ? shownFields(type) : []);

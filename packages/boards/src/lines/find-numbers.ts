@@ -24,7 +24,7 @@ const TELEPLOT = /^(>[^:]+:)(?:[\d.]+:)?([-+\d.e]+)(?:§([^|]*))?(?:\|.*)?$/;
 
 /** A number, or a word for a failed reading. A digit in `PM2.5`, `DHT-22` or `m/s^2` does not start one. */
 const NUMBER =
-	/(?<![\p{L}\d_^]|\d\.|\p{L}-)[-+]?(?:\d+(?:\.\d+)?(?:e[-+]?\d+|E[-+]\d+)?|(?:nan|NaN|NAN|inf|ovf|None)(?!\p{Ll}))/gu;
+	/(?<![\p{L}\d_^]|\d\.|\p{L}-)[-+]?(?:(?:\d+(?:\.\d+)?|(?<!\.)\.\d+)(?:e[-+]?\d+|E[-+]\d+)?|(?:nan|NaN|NAN|inf|ovf|None)(?!\p{Ll}))/gu;
 
 /** The word after a number, which may be its unit. */
 const SUFFIX =

@@ -23,9 +23,11 @@ export function jsonValues(line: string): PrintedValue[] | undefined {
 		new JsonReader(message, { sensorId: "board" }).document(record);
 		const sender = senderKeys(record).map((key) => String(record[key]));
 		const context = clipped(sender.join(" ").replace(/\p{C}/gu, ""));
-		const readings = message.sensors.flatMap((sensor) => sensor.readings);
+		const readings = message.sensors.flatMap(({ columns, readings }) =>
+			readings.map(({ name, value }) => ({ name, value, unit: columns.declared(name)?.unit || undefined })),
+		);
 		return readings
-			.flatMap(({ name, value }) => leavesOf(name, value, undefined))
+			.flatMap(({ name, unit, value }) => leavesOf(name, value, unit))
 			.map((leaf) => printed(leaf, context));
 	} catch (error) {
 		if (error instanceof SyntaxError || error instanceof SensoctoError) return undefined;

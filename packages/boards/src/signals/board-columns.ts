@@ -1,5 +1,5 @@
 import type { Recipe, RecipeColumn } from "@sensocto/formats";
-import { readAttributeName } from "@sensocto/protocol";
+import { isSameUnit, readAttributeName } from "@sensocto/protocol";
 import { BOARD_LIMITS } from "../limits.ts";
 import type { Suggestion } from "./suggest-signal.ts";
 
@@ -58,7 +58,9 @@ export class BoardColumns {
 	 */
 	add(pattern: string, { column, names }: Suggestion): string | undefined {
 		const continues = (name: string): boolean =>
-			this.#columns.has(name) && this.columnOf(name).unit === column.unit && !this.#isActive(name);
+			this.#columns.has(name) &&
+			isSameUnit(this.columnOf(name).unit ?? "", column.unit ?? "") &&
+			!this.#isActive(name);
 		const field = names.find(continues) ?? this.#newField(names, column);
 		if (field !== undefined) this.#active.set(pattern, field);
 		return field;

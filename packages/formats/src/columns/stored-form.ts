@@ -1,12 +1,14 @@
 import {
 	type AttributeType,
 	findAttributeType,
+	fitUnit,
 	inferAttributeType,
 	LIMITS,
 	OTHER_NUMBER,
 	readAttributeName,
 	STRUCTURED,
 	typeOfAttribute,
+	unitOfType,
 	unitSymbol,
 } from "@sensocto/protocol";
 import type { SampleBlock, Signal, SignalCorrection } from "../recording/recording.ts";
@@ -18,7 +20,12 @@ export function storedForm(
 ): { id: string; type: AttributeType; unit: string | null } {
 	const id = readAttributeName(name ?? signal.attributeId ?? signal.name)?.id ?? "signal";
 	const type = typeOf(signal, id, !(values instanceof Float64Array));
-	return { id, type, unit: unitOf(signal, type, unit) || null };
+	const stated = (unit ?? signal.unit)?.slice(0, LIMITS.unitLength).toWellFormed();
+	// An export states its signals' types and units exactly.
+	if (signal.attributeId !== undefined && unit === undefined) return { id, type, unit: stated || null };
+	if (!stated) return { id, type, unit: stated === undefined ? unitOfType(type, true) : null };
+	const fitted = fitUnit(type, unitSymbol(stated));
+	return { id, type: signal.type === undefined ? fitted.type : type, unit: fitted.unit };
 }
 
 function typeOf({ fields, type: named }: Signal, id: string, isJson: boolean): AttributeType {
@@ -29,18 +36,6 @@ function typeOf({ fields, type: named }: Signal, id: string, isJson: boolean): A
 	return type.shape === "vector" && fields.every((field) => fieldIndex(type, field) !== -1)
 		? type
 		: STRUCTURED;
-}
-
-/** Returns the unit to store. A waveform without a unit gets arbitrary units, not its type's default. */
-function unitOf(signal: Signal, type: AttributeType, corrected: string | undefined): string | null {
-	const unit = (corrected ?? signal.unit)?.slice(0, LIMITS.unitLength).toWellFormed() ?? null;
-	if (signal.attributeId !== undefined && corrected === undefined) return unit;
-	if (unit !== null) {
-		// "/min" and "bpm" are the same unit. Use the type's spelling, so that breaths are not labelled as beats.
-		const symbol = unitSymbol(unit);
-		return type.unit !== null && unitSymbol(type.unit) === symbol ? type.unit : symbol;
-	}
-	return type.waveform === true && type.unit !== null ? "a.u." : type.unit;
 }
 
 /** Returns the position of a field in the samples of a type, or -1. */

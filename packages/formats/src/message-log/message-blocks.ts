@@ -1,8 +1,8 @@
 import {
-	convertUnit,
 	isRecord,
 	type JsonRecord,
 	type JsonValue,
+	nameWithUnit,
 	OTHER_NUMBER,
 	phrase,
 	SensoctoError,
@@ -17,6 +17,7 @@ import { PAYLOAD_LIMITS } from "../message/payload-limits.ts";
 import { Readings } from "../message/readings.ts";
 import { ABSOLUTE_S, readSenml } from "../message/senml.ts";
 import { PERSONAL_LABEL } from "../recipe/names.ts";
+import { areIncompatible, inUnit } from "../recipe/other-units.ts";
 import { BlockBuilder, lastBlocks } from "../recording/block-builder.ts";
 import type { FileSource, Reading, SampleBlock } from "../recording/recording.ts";
 import { SkippedValues } from "../recording/skipped-values.ts";
@@ -121,7 +122,7 @@ class MessageBlocks {
 	/** Removes the readings from the message, and yields the blocks that they complete. */
 	*take(): Generator<SampleBlock> {
 		for (const { name, time, value } of this.sensor.readings.splice(0)) {
-			const builder = this.#builders.get(name) ?? this.#add(name, value);
+			const builder = this.#builderOf(name, value);
 			if (builder.isJson) builder.pushJson(time as number, plain(value));
 			else this.#pushNumber(builder, time as number, value);
 			const block = builder.isFull ? builder.take() : undefined;
@@ -142,14 +143,28 @@ class MessageBlocks {
 		yield* lastBlocks(this.#builders.values());
 	}
 
+	/** Returns the builder of a value's signal. A unit that cannot be converted to the first one gets a signal of its own. */
+	#builderOf(name: string, value: unknown): BlockBuilder {
+		const builder = this.#builders.get(name) ?? this.#add(name, value);
+		const [unit, first] = [unitByValue(value), builder.signal.unit];
+		if (builder.isJson || unit === undefined || first === null || !areIncompatible(unit, first))
+			return builder;
+		const apart = nameWithUnit(name, unit);
+		this.#reading.note(
+			"unit_assumed",
+			phrase`${this.#file}: the unit of "${name}" changes. Its values in ${unit} were stored in "${apart}".`,
+		);
+		return this.#builders.get(apart) ?? this.#add(apart, value);
+	}
+
 	#add(name: string, first: unknown): BlockBuilder {
 		if (this.#builders.size >= MAX_SIGNALS)
 			throw unreadable(this.#file, phrase`more than ${MAX_SIGNALS} signals`);
-		const type = this.sensor.declaredType(name);
+		const { type, unit } = this.sensor.columns.declared(name) ?? {};
 		const isNumber = type !== STRUCTURED.type && numberIn(first) !== undefined;
 		const signal = {
 			name,
-			unit: unitByValue(first) ?? null,
+			unit: unit || (unitByValue(first) ?? null),
 			rateHz: null,
 			...(isNumber && type && { type }),
 		};
@@ -161,10 +176,8 @@ class MessageBlocks {
 
 	#pushNumber(builder: BlockBuilder, time: number, value: unknown): void {
 		const { name, unit } = builder.signal;
-		const stated = unitByValue(value) ?? unit;
-		let number = numberIn(value);
-		if (number !== undefined && stated !== unit) number = convertUnit(number, stated ?? "", unit ?? "");
-		if (number !== undefined) builder.pushNumber(time, number);
+		const number = numberIn(value);
+		if (number !== undefined) builder.pushNumber(time, inUnit(number, unitByValue(value), unit));
 		else if (!this.#misfits.has(name)) {
 			this.#misfits.add(name);
 			const text = JSON.stringify(value).slice(0, 60);

@@ -7,7 +7,6 @@ import {
 	unitByValue,
 	unitSymbol,
 } from "@sensocto/protocol";
-import { columnOf } from "../recipe/apply-column.ts";
 import { vendorColumn } from "../recipe/apply-vendor.ts";
 import { cached } from "../recipe/cached.ts";
 import { endsWithDivisor, unitInName } from "../recipe/name-units.ts";
@@ -20,9 +19,11 @@ import type { Scope } from "./flatten.ts";
 import type { Signal } from "./readings.ts";
 import { idOf } from "./signal-names.ts";
 
-/** Returns the unit that a field's name states. The name of a nested field has lost the slash of its key. */
-function nameUnit({ position }: Scope): string | undefined {
-	return endsWithDivisor(position.key) ? undefined : unitInName(position.name);
+/** Returns the unit that a field's name states. The name of a nested field has lost the brackets and slashes of its key. */
+function nameUnit({ position: { key, name } }: Scope): string | undefined {
+	return endsWithDivisor(key)
+		? undefined
+		: (unitInName(key) ?? (/[([/]/.test(key) ? undefined : unitInName(name)));
 }
 
 /** Returns the unit that a field's name or its neighbours state. */
@@ -48,7 +49,7 @@ export const isDigits = (value: unknown): value is string => typeof value === "s
 
 /** Suggests the signal of a field, given its first value. */
 export function describeSignal(scope: Scope, value: unknown): Signal {
-	const { position, vendor, record } = scope;
+	const { position, vendor } = scope;
 	const byName = vendor && vendorColumn(vendor, position.name);
 	const announced = vendor?.announced?.get(position.name);
 	const hint: VendorColumn = announced
@@ -63,39 +64,21 @@ export function describeSignal(scope: Scope, value: unknown): Signal {
 	const isGeneric = [NUMERIC, OTHER_NUMBER, STRUCTURED].some(({ type }) => type === byKey);
 	const type = hint.type ?? (isTemperature(name, unit) ? "temperature" : isGeneric ? undefined : byKey);
 	const displayName = type && name.replaceAll("_", " ");
-	const signal = {
-		name,
-		unit,
-		type,
-		displayName,
-		awaitsUnit: vendor?.units === "discovery",
-		record,
-		isSuggested: !announced,
-	};
-	return type === undefined && usesFileNames(scope) ? withColumn(signal, scope, value) : signal;
+	const signal = { name, unit, type, displayName, isUnitOfName: !announced };
+	return type === undefined && usesFileNames(scope)
+		? { ...signal, type: typeOfColumn(signal, scope, value) }
+		: signal;
 }
 
-/** Adds the type and unit that a file's column would get. The numbers stay as they are, so they keep their unit. */
-function withColumn(signal: Signal, scope: Scope, value: unknown): Signal {
-	const { recipe } = scope.sensor;
-	const stored = columnOf(recipe, signal.name);
-	if (stored !== undefined) return stored.type === undefined ? signal : { ...signal, keepsUnit: true };
+/** Returns the type that a file's column would get. */
+function typeOfColumn({ name, unit }: Signal, scope: Scope, value: unknown): string | undefined {
 	const samples = isRecord(value) ? value.values : value;
 	const first = numberIn(Array.isArray(samples) ? samples[0] : value);
-	if (first === undefined || endsWithDivisor(scope.position.key)) return signal;
-	const beside = scope.unit ?? (signal.unit === undefined ? impliedUnit(scope) : undefined);
-	const stated = beside ?? unitByValue(value);
-	const { name } = scope.position;
-	const column =
-		stated === undefined ? columnNamed(name) : suggestColumn(name, { unit: unitSymbol(stated) }, "message");
-	if (typeNamed(idOf(signal.name)))
-		return (stated ?? signal.unit) === undefined && column.unit
-			? { ...signal, unit: column.unit, keepsUnit: true }
-			: signal;
-	// The last word of a quotient is not its unit.
-	const named = column.unit?.includes("/") ? column.unit : (signal.unit ?? column.unit ?? undefined);
-	const unit = beside === undefined ? (stated ?? named) : signal.unit;
-	if (column.type === undefined) return stated === undefined ? { ...signal, unit, keepsUnit: true } : signal;
-	const fits = (beside ?? unit) !== undefined || !contradicts(column.type, Float64Array.of(first));
-	return { ...signal, type: fits ? column.type : OTHER_NUMBER.type, unit, keepsUnit: true };
+	if (first === undefined || typeNamed(idOf(name)) || endsWithDivisor(scope.position.key)) return undefined;
+	const stated = scope.unit ?? unitByValue(value) ?? (unit === undefined ? impliedUnit(scope) : undefined);
+	const field = scope.position.name;
+	const { type } =
+		stated === undefined ? columnNamed(field) : suggestColumn(field, { unit: unitSymbol(stated) }, "message");
+	const fits = (stated ?? unit) !== undefined || !contradicts(type ?? "", Float64Array.of(first));
+	return fits ? type : OTHER_NUMBER.type;
 }

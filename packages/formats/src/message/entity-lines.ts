@@ -1,18 +1,8 @@
-import {
-	convertUnit,
-	isMissing,
-	LIMITS,
-	OTHER_NUMBER,
-	phrase,
-	readText,
-	STRUCTURED,
-} from "@sensocto/protocol";
-import { columnOf } from "../recipe/apply-column.ts";
-import { unitInName } from "../recipe/name-units.ts";
+import { isMissing, LIMITS, readText, STRUCTURED } from "@sensocto/protocol";
 import { typeNamed } from "../recipe/names.ts";
 import type { Flattener, Scope } from "./flatten.ts";
 import { type Point, storedFields } from "./line-protocol.ts";
-import type { Readings, SensorReadings, Signal } from "./readings.ts";
+import type { Signal } from "./readings.ts";
 
 /** The attributes that state a unit, each with the fields that it applies to. */
 const UNIT_ATTRIBUTES = Object.entries({
@@ -27,90 +17,29 @@ const UNIT_ATTRIBUTES = Object.entries({
 const NOT_A_UNIT =
 	/_|[a-z]\.\w|^(?:states?|units?|values?|default|none|measurements?|hass|home.?assistant)$/i;
 
-/** Types whose unit depends on the installation or the integration. */
-const VARYING_UNIT = /temperature|pressure|speed|distance|altitude|depth/;
-
-/** No thermostat is set to more than this in °C, or to less in °F. */
-const MAX_THERMOSTAT_C = 40;
-
 /** Returns whether a line comes from Home Assistant's InfluxDB integration. */
 export const isEntityLine = ({ tags }: Point): boolean => tags.has("domain") && tags.has("entity_id");
 
-/**
- * Reads the lines of Home Assistant's entities in one message, with the names and units that they state.
- *
- * Invariant: a number is stored as it was sent, unless the entity has changed a unit that it stated before.
- */
-export class EntityLines {
-	readonly #message: Readings;
-	readonly #flattener: Flattener;
-	/** The unit in which each signal is stored. It lacks the signals whose unit the owner has set. */
-	readonly #units = new Map<Signal, string>();
-
-	constructor(message: Readings, flattener: Flattener) {
-		this.#message = message;
-		this.#flattener = flattener;
-	}
-
-	/** Adds a line's fields. Returns the signal of each field that needs no conversion. */
-	add(point: Point, scope: Scope): { key: string; signal: Signal | undefined }[] {
-		scope.sensor.name = readText(attributeOf(point, "friendly_name"), LIMITS.nameLength) ?? scope.sensor.name;
-		return storedFields(point, scope).map(([key, value]) => {
-			const position = scope.position.child(key);
-			const unit = typeof value === "number" ? statedUnit(point, key) : undefined;
-			if (position.signal === undefined && needsOwnSignal(key, value, unit)) {
-				const name = position.claimName();
-				if (typeof value !== "number") position.signal = { name, type: STRUCTURED.type };
-				else if (unit === undefined) position.signal = this.#withoutUnit(scope.sensor, name, value, point);
-				else position.signal = this.#withUnit(scope.sensor, name, unit, point);
-			}
-			const stored = position.signal && this.#units.get(position.signal);
-			if (stored === undefined || stored === unit)
-				return { key, signal: this.#flattener.field(key, value, scope) };
-			this.#flattener.field(key, value, { ...scope, unit });
-			return { key, signal: undefined };
-		});
-	}
-
-	#withoutUnit(sensor: SensorReadings, name: string, value: number, { tags }: Point): Signal {
-		const isDoubtful =
-			tags.get("domain") === "climate" && value > MAX_THERMOSTAT_C && !sensor.hasOwnUnit(name);
-		if (isDoubtful && this.#message.known(sensor.id, name)?.unit === "°C")
-			sensor.misfit(
+/** Adds the fields of an entity's line, with the names and units that it states. Returns the signal of each field. */
+export function addEntityLine(
+	point: Point,
+	flattener: Flattener,
+	scope: Scope,
+): { key: string; signal: Signal | undefined }[] {
+	scope.sensor.name = readText(attributeOf(point, "friendly_name"), LIMITS.nameLength) ?? scope.sensor.name;
+	return storedFields(point, scope).map(([key, value]) => {
+		const position = scope.position.child(key);
+		const unit = typeof value === "number" ? statedUnit(point, key) : undefined;
+		if (position.signal === undefined && (unit !== undefined || resemblesNumber(value))) {
+			const name = position.claimName();
+			position.signal = {
 				name,
-				phrase`"${name}" is labelled °C, but may be in °F. Set its unit, which also applies to the stored samples.`,
-				"°F",
-			);
-		return { name, type: OTHER_NUMBER.type };
-	}
-
-	#withUnit(sensor: SensorReadings, name: string, unit: string, point: Point): Signal {
-		const known = this.#message.known(sensor.id, name);
-		// Up to 1.5, a signal got the unit that its name implies, and its column got no type.
-		const isAssumed = known?.unit === typeNamed(name)?.unit && !columnOf(sensor.recipe, name)?.type;
-		const own = sensor.ownUnit(name);
-		// The channel may take a small number without a unit for a fraction.
-		const isPercent = known?.unit === "%" && (own ?? "%") === "%";
-		const signal = { name, hasStatedUnit: true, ...(isPercent && { unit: "%" }) };
-		if (sensor.hasOwnUnit(name)) {
-			// The owner's unit corrects the one that the entity stated first, but not a later one.
-			const isLater = Boolean(known?.unit) && known?.unit !== own && (isAssumed || known?.unit !== unit);
-			return isLater && convertUnit(1, unit, own ?? "") !== undefined ? { name, unit } : signal;
+				...(unit === undefined ? { type: STRUCTURED.type } : kindOf(name, unit, point)),
+			};
 		}
-		if (known === undefined) {
-			const described = { name, unit, hasStatedUnit: true, keepsUnit: true, ...kindOf(name, unit, point) };
-			this.#units.set(described, unit);
-			return described;
-		}
-		const stored = known.unit === null || isAssumed ? unit : known.unit;
-		this.#units.set(signal, stored);
-		if (known.unit === null) sensor.register({ name, unit });
-		else if (known.unit !== stored && convertUnit(1, stored, known.unit) !== 1) {
-			// Only the owner changes the label, because that suspends the signal's alarms.
-			sensor.misfit(name, phrase`"${name}" is labelled ${known.unit}, but the device states ${unit}.`, unit);
-		}
-		return signal;
-	}
+		const signal = flattener.field(key, value, unit === undefined ? scope : { ...scope, unit });
+		return { key, signal: signal && unit !== undefined ? { ...signal, unit, isUnitOfName: false } : signal };
+	});
 }
 
 /** Returns a text attribute. The setting `tags_attributes` turns it into a tag. */
@@ -133,12 +62,9 @@ function measurementUnit({ fields, measurement, tags }: Point): string | undefin
 	return measurement === tags.get("domain") || NOT_A_UNIT.test(measurement) ? undefined : measurement;
 }
 
-/** Whether the rules for other devices would misread a field. Home Assistant never sends a number as text. */
-function needsOwnSignal(key: string, value: unknown, unit: string | undefined): boolean {
-	if (typeof value === "string") return /^[-+]?\d/.test(value) || isMissing(value);
-	if (typeof value !== "number") return false;
-	return unit !== undefined || (VARYING_UNIT.test(typeNamed(key)?.type ?? "") && !unitInName(key));
-}
+/** Home Assistant never sends a number as text, so such a text must stay one. */
+const resemblesNumber = (value: unknown): boolean =>
+	typeof value === "string" && (/^[-+]?\d/.test(value) || isMissing(value));
 
 /** Returns the type and the name of a new signal. */
 function kindOf(name: string, unit: string, point: Point): Pick<Signal, "displayName" | "type"> {

@@ -10,7 +10,10 @@ export function numberIn(value: unknown): number | undefined {
 
 /** Whether a value is a number, or a string that contains only a number. */
 export function isNumeric(value: unknown): boolean {
-	return typeof value === "number" || (typeof value === "string" && /^ ?[-+]?\d+(?:[.,]\d+)? ?$/.test(value));
+	return (
+		typeof value === "number" ||
+		(typeof value === "string" && /^ ?[-+]?(?:\d+(?:[.,]\d+)?|\.\d+)(?:e[-+]?\d+)? ?$/i.test(value))
+	);
 }
 
 /** Whether any field of a value, at any depth, passes a test. */

@@ -112,11 +112,7 @@ export class Flattener {
 			// If a neighbour is named after the unit's quantity, the unit applies only to such fields.
 			if (valueKey !== undefined || ![...rest.keys()].some((key) => isMeasuredIn(stated, key))) unit = stated;
 		}
-		const units = unitsIn(
-			record,
-			outer.units,
-			(key) => this.#known(outer, position.child(key))?.shape === "structured",
-		);
+		const units = unitsIn(record, outer.units);
 		const scope = { ...outer, position, unit, units, time, record };
 
 		let hasEnvelope: boolean | undefined;
@@ -421,7 +417,7 @@ export class Flattener {
 		// A neighbour's unit may differ from row to row. The device's documented format takes precedence over it.
 		const stated = unit ?? (position.signal.unit === undefined ? impliedUnit(scope) : undefined);
 		sensor.add(
-			stated === undefined ? position.signal : { ...position.signal, unit: stated, isSuggested: false },
+			stated === undefined ? position.signal : { ...position.signal, unit: stated, isUnitOfName: false },
 			isRecord(value) ? withStatedUnits(value, scope.units) : value,
 			time,
 		);
@@ -450,8 +446,7 @@ const isObject = (value: unknown): value is object => typeof value === "object" 
 const isGroup = (value: unknown): boolean => isObject(value) && !("value" in value);
 
 const isNumber = (value: unknown): boolean =>
-	typeof value === "number" ||
-	(typeof value === "string" && typeof readNumberText(value, isUnitText) === "object");
+	typeof value === "number" || (typeof value === "string" && typeof readNumberText(value) === "object");
 
 const containsRecords = (value: unknown): boolean =>
 	isRecord(value) || (Array.isArray(value) && value.some(isRecord));

@@ -5,13 +5,10 @@ import type { Readings, SensorReadings } from "./readings.ts";
 /** Times below this many seconds are relative to the present (RFC 8428, section 4.5.3). */
 export const ABSOLUTE_S = 2 ** 28;
 
-/** SenML units that have another symbol here. */
+/** SenML's own names for units. */
 const UNITS = new Map([
-	["Cel", "°C"],
-	["%RH", "%"],
 	["%EL", "%"],
-	["lx", "lux"],
-	["beat/min", "bpm"],
+	["/", "ratio"],
 	["lat", "°"],
 	["lon", "°"],
 ]);

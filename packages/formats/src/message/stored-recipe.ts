@@ -4,21 +4,14 @@ import type { Recipe } from "../recipe/recipe.ts";
 export interface StoredRecipe extends Recipe {
 	/** The checksum of the series of line protocol that has created the sensor. */
 	series?: string;
-	/** By field: true if its signal has a default unit that the device had not stated before the owner changed it. */
-	assumed_units?: Readonly<Record<string, boolean>>;
 }
 
 /** Returns a recipe as its owner sees it. */
-export function withoutFacts({
-	assumed_units: _units,
-	rules: _rules,
-	series: _series,
-	...recipe
-}: StoredRecipe): Recipe {
+export function withoutFacts({ rules: _rules, series: _series, ...recipe }: StoredRecipe): Recipe {
 	return recipe;
 }
 
 /** Returns the parts of a stored recipe that remain when its owner replaces it. */
-export function factsOf({ assumed_units, rules, series }: StoredRecipe): Partial<StoredRecipe> {
-	return { ...(assumed_units && { assumed_units }), ...(rules && { rules }), ...(series && { series }) };
+export function factsOf({ rules, series }: StoredRecipe): Partial<StoredRecipe> {
+	return { ...(rules && { rules }), ...(series && { series }) };
 }

@@ -1,5 +1,4 @@
 import { SensoctoError } from "@sensocto/protocol";
-import { noteAssumedUnit } from "../columns/assumed-units.ts";
 import { storedForm } from "../columns/stored-form.ts";
 import { firstBytes } from "../recording/byte-stream.ts";
 import { CountedFile } from "../recording/counted-file.ts";
@@ -147,7 +146,6 @@ function emptyPreview(block: SampleBlock, file: string, reading: Reading): Previ
 	const { device, name } = block.signal;
 	const correction = reading.correctionOf(name);
 	const { type, unit } = storedForm(block, correction);
-	if (!correction?.skip) noteAssumedUnit(block.signal, unit, reading);
 	return {
 		field: reading.fieldOf(name),
 		sensor: device?.name ?? file,

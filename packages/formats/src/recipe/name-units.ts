@@ -1,6 +1,13 @@
-import { isUnit, type NumberText, readNumberText, unitSymbol } from "@sensocto/protocol";
+import {
+	isNumberText,
+	isUnit,
+	isUnitAfterNumber,
+	type NumberText,
+	readNumberText,
+	unitSymbol,
+} from "@sensocto/protocol";
 import { cached } from "./cached.ts";
-import { typeNamed } from "./names.ts";
+import { BEAT_NAME, typeNamed } from "./names.ts";
 
 /** The words for a quantity, by one of its units. */
 export const QUANTITIES = {
@@ -20,9 +27,9 @@ const suffixes = (units: string, subject?: RegExp) =>
 		return { unit, subject, spellings: spellings.split(",") };
 	});
 
-/** The units that a name may end in. */
+/** The endings of names that denote a unit in any case. Other symbols count only in their exact spelling. */
 const SUFFIXES = [
-	...suffixes("°C=degc,celsius °F=degf,fahrenheit hPa kPa mbar psi inHg mmHg mV V=volts mA kW Wh kWh Hz"),
+	...suffixes("°C=degc,celsius °F=degf,fahrenheit hPa kPa mbar psi inHg mmHg mV V=volts mA kW Wh kWh Hz rpm"),
 	...suffixes(
 		"km/h=kmh,kph mph=mph,mih kn=knots mm/h=mmh mm cm km m=meters m³=m3 m³/h=m3h kg lb=lb,lbs,pounds °=deg",
 	),
@@ -37,6 +44,7 @@ const SUFFIXES = [
 	...suffixes("g mg", QUANTITIES.g),
 	...suffixes("in in/h=inh", /rain|precip|snow/i),
 	...suffixes("W", /power|load/i),
+	...suffixes("kB MB GB", /mem|ram|heap|disk|size|storage/i),
 	...suffixes("A", /current[\W_]*(?:l?\d_)?a\W?$/i),
 	...suffixes("ms s=s,sec", /time|duration|interval|latency|\brr_|ibi|rmssd|sdnn/i),
 ];
@@ -49,8 +57,13 @@ const FACTORS = suffixes(
 const factorNamed = (word = ""): string | undefined =>
 	FACTORS.find(({ spellings }) => spellings.includes(word.toLowerCase().replace(/(?<=...)s$/, "")))?.unit;
 
-/** Returns the unit that a signal's name states: `pressure_hPa`, `batteryV`, `Wind (km/h)`, `tempf`, `TempC_SHT`. */
-export function unitOfName(name: string): string | undefined {
+/** A final word such as `kN` or `MWh`. Its capital letter shows that the name preserves the symbol's case. */
+const SYMBOL_ENDING = /(?<=[_ ,])(?=[\p{L}\d/]*\p{Lu})\p{L}[\p{L}\d²³/]+$/u;
+
+/** Returns the unit with which a name ends: `pressure_hPa`, `batteryV`, `tempf`, `TempC_SHT`. */
+function unitOfEnding(name: string): string | undefined {
+	const [symbol = ""] = /\p{Ll}/u.test(name) ? (SYMBOL_ENDING.exec(name) ?? []) : [];
+	if (isUnit(symbol) && unitSymbol(symbol) === symbol) return symbol;
 	const plain = name.normalize("NFKD").replace("μ", "u").replace(/_\d+$/, "");
 	const words = plain.match(/(?:[A-Z]+(?![a-z])|[A-Z]?[a-z]+)\d*|\d+|%/g) ?? [];
 	const scale = /\b(?:t |(?:temp(?:erature|in|\d)?|dewpt|windchill) ?)([cf])\d?\b/i.exec(words.join(" "));
@@ -62,7 +75,7 @@ export function unitOfName(name: string): string | undefined {
 		return factors.includes(undefined) ? undefined : factors.join("/");
 	}
 	// `mW` is two words, and must not be read as watts.
-	const lengths = /[^A-Za-z][kmu][A-Z]h?\W?$/.test(plain) ? [3, 2] : [3, 2, 1];
+	const lengths = /[^A-Za-z][kmu][A-Z]h?\W?$|[MG](?:Pa|Wh|Hz)$/.test(plain) ? [3, 2] : [3, 2, 1];
 	const tails = lengths.map((length) => words.slice(-length).join("").toLowerCase());
 	const possible = SUFFIXES.filter(({ subject }) => subject?.test(plain) !== false);
 	return tails.flatMap((tail) => possible.filter(({ spellings }) => spellings.includes(tail)))[0]?.unit;
@@ -82,38 +95,18 @@ export const endsWithDivisor = cached((name) => {
 	const slash = name.lastIndexOf("/");
 	if (slash === -1 || !/^\/ ?[\p{L}\d³]+[)\]]?$/u.test(name.slice(slash))) return false;
 	if (bracketedUnit(name) !== undefined) return false;
-	const unit = unitOfName(name) ?? "";
+	const unit = unitOfEnding(name) ?? "";
 	return DIVISORS.some(([units, quantity]) => units.test(unit) && !quantity.test(name.slice(0, slash)));
 });
 
-/** Returns whether a text is a unit that can be converted, or that a name may end in. */
-export const isKnownUnit = (text: string): boolean =>
-	isUnit(text) || SUFFIXES.some(({ unit }) => unit === text);
-
-/** Like {@link unitOfName}, for names that repeat. */
-export const unitInName = cached(unitOfName);
-
 /** Whether a text is a unit: a known one, or a quotient such as `W/m2`. A single letter is more likely a label. */
 export const isUnitText = (text: string): boolean =>
-	/^(?:[%°CFVW]|inch|[\p{L}°]{1,4}\/[\p{L}\d²³]{1,4})$/u.test(text) || (text.length > 1 && isKnownUnit(text));
+	text.length > 1 ? isUnitAfterNumber(text) : /[%°CFVW]/.test(text);
 
-/** Returns whether a cell is a unit by itself, as in a row of units. */
-export const isCellUnit = (text: string): boolean =>
-	isUnit(text) || /^(?:pp[mb]|lu?x|dBm?|% ?RH|mA)$/i.test(text);
-
-/** The units of names and of meters, without superscripts. */
-const NUMBER_UNITS = new Set(
-	[...SUFFIXES.map(({ unit }) => unit), ..."MWh MW mW VA kVA var Ah mAh l ml mL rpm ug/m3".split(" ")].map(
-		(unit) => unit.normalize("NFKC"),
-	),
-);
-
-/** Parses a cell with a number, which any known unit or a quotient of two may follow. */
+/** Parses a cell with a number, which a unit may follow. */
 export function readNumberCell(cell: string): NumberText {
-	// `12A` and `3B` are labels, such as seats.
-	if (/^\s*\d+[ABL]\s*$/.test(cell)) return "words";
-	const isKnown = (text: string): boolean => isCellUnit(text) || NUMBER_UNITS.has(text.normalize("NFKC"));
-	return readNumberText(cell, (text) => isKnown(text) || text.split("/").every(isKnown));
+	const read = readNumberText(cell);
+	return typeof read === "object" && !isNumberText(cell) ? "words" : read;
 }
 
 /** Returns the unit that follows the number in a cell. */
@@ -132,10 +125,21 @@ const INNER_UNIT = /[°º][CF]|℃|(?<=[-_ ])[uµ]S$|(?<=\D)%|(?<=[[(])(?:[muµ�
 /** The symbol of a base unit, with an optional prefix and power. */
 const SYMBOL = /^[kcdmµμunp]?(?:g|mol|[lLmNSWJ]|I?U|Bq|Sv)[23²³]?$/;
 
-/** Returns the unit in the parentheses that end a name. Any base unit per anything is one, even if it cannot be converted. */
-function bracketedUnit(name: string): string | undefined {
-	const [, quotient, numerator = ""] = /\((([^()/]{1,8})\/[\p{L}\d²³/]{1,10})\)$/u.exec(name) ?? [];
-	return SYMBOL.test(numerator) || (numerator.length > 1 && isKnownUnit(numerator)) ? quotient : undefined;
+/** Words in parentheses that are units only of these quantities, as in `Rain (in)` and unlike `Temp (in)` or `Speed (min)`. */
+const WORD_UNITS: readonly (readonly [word: RegExp, quantity: RegExp])[] = [
+	[/^in$/i, new RegExp(`${QUANTITIES.m.source}|rain|precip|snow|length|width|range`, "i")],
+	[/^min$/i, /time|duration|interval|latency|ping|sleep|elapsed|^t\b/i],
+];
+
+/** Returns the unit in the brackets that end a name. Any base unit per anything is one, even if it cannot be converted. */
+export function bracketedUnit(name: string): string | undefined {
+	const [, before = "", text] = /^(.*\S)\s*[([]([^()[\]]{1,32})[)\]]$/.exec(name) ?? [];
+	if (text === undefined || WORD_UNITS.some(([word, quantity]) => word.test(text) && !quantity.test(before)))
+		return undefined;
+	const [, numerator = ""] = /^([^/]{1,8})\/[\p{L}\d²³/]{1,10}$/u.exec(text) ?? [];
+	return isUnit(text) || SYMBOL.test(numerator) || (numerator.length > 1 && isUnit(numerator))
+		? text
+		: undefined;
 }
 
 /** Number of characters of a name that are examined. */
@@ -148,16 +152,41 @@ const NO_OWN_UNIT = /^[a-z]{1,2}$|(?<![a-z\d])\d+ ?[a-z]+\W?$/i;
 export function splitName(full: string): { bare: string; unit: string | undefined } {
 	const name = full.slice(0, MAX_NAME_LENGTH);
 	const suffix = UNIT_SUFFIX.exec(name);
+	const bracketed = bracketedUnit(name);
+	if (bracketed !== undefined) return { bare: name, unit: unitSymbol(bracketed) };
+	const listed = NO_OWN_UNIT.test(name) || endsWithDivisor(name) ? undefined : unitOfEnding(name);
 	const unit =
+		(listed !== undefined && name.endsWith(listed) ? listed : undefined) ??
 		suffix?.[1]?.toLowerCase().replace(/^[uµ]s$/, "µS") ??
 		suffix?.[2] ??
-		INNER_UNIT.exec(name)?.[0] ??
-		bracketedUnit(name);
-	const listed = NO_OWN_UNIT.test(name) || endsWithDivisor(name) ? undefined : unitOfName(name);
+		INNER_UNIT.exec(name)?.[0];
 	// A name such as `bpm` denotes a type, which has a unit of its own.
 	if (listed === name.toLowerCase() && typeNamed(name)) return { bare: name, unit: undefined };
 	return { bare: name.slice(0, suffix?.index), unit: unit ? unitSymbol(unit) : listed };
 }
+
+const STATISTIC = /^(?:mean|avg|average|median|min|max|sd|std|stdev|var|range|delta|diff)$/i;
+
+const listedType = (name: string) => typeNamed(BEAT_NAME.test(name) ? "rr" : name);
+
+/** Reads a name that ends with a catalogue name, in the singular or plural, and that type's own unit. */
+export function listedWithUnit(name: string): { type: string; unit: string } | undefined {
+	const words = name.slice(-64).split(/[-_ ]|(?<=[a-z])(?=[A-Z]|ms$)/);
+	const last = words.pop()!.toLowerCase();
+	if (words.length === 0 || !isUnit(last)) return undefined;
+	for (let from = 0; from < words.length; from++) {
+		const rest = words.slice(from).join("_");
+		const listed = listedType(rest) ?? listedType(rest.replace(/s$/, ""));
+		// A statistic of beat intervals, such as `mean_rr_ms`, is not a beat.
+		if (listed?.type === "rr" && words.some((word) => STATISTIC.test(word))) return undefined;
+		if (listed?.shape === "scalar" && listed.unit === unitSymbol(last))
+			return { type: listed.type, unit: unitSymbol(last) };
+	}
+	return undefined;
+}
+
+/** Returns the unit that a name states. Every transport and file format uses it for a new signal. */
+export const unitInName = cached((name) => splitName(name).unit ?? listedWithUnit(name)?.unit);
 
 /** Words for quantities that are measured, in whatever unit. */
 const MEASURED =

@@ -1,8 +1,7 @@
-import { convertUnit, isRecord, type JsonRecord } from "@sensocto/protocol";
+import { convertUnit, isRecord, isUnitAfterNumber, type JsonRecord } from "@sensocto/protocol";
 import { numberIn } from "../message/field-values.ts";
 import { cached } from "./cached.ts";
-import { convertChangedUnit } from "./changed-unit.ts";
-import { isKnownUnit, QUANTITIES } from "./name-units.ts";
+import { QUANTITIES } from "./name-units.ts";
 import { plainName, roleOf, TIME_NAMES, typeNamed } from "./names.ts";
 
 /** A unit that a field states for its neighbours. Without a subject, it applies to all quantities of its kind. */
@@ -11,11 +10,7 @@ export type StatedUnit = readonly [subject: string, unit: string];
 const subjectOf = cached((key) => /^(?!.*display)(.*?)(?:units?|uom|(?<=temp)scale)$/.exec(plainName(key)));
 
 /** Adds the units that a record states, as in `temp_unit`, `unit` or `units: {temp: "F"}`, to those of the outer records. */
-export function unitsIn(
-	record: JsonRecord,
-	outer: readonly StatedUnit[] = [],
-	isStoredAsSent: (key: string) => boolean = () => false,
-): readonly StatedUnit[] {
+export function unitsIn(record: JsonRecord, outer: readonly StatedUnit[] = []): readonly StatedUnit[] {
 	const own: StatedUnit[] = [];
 	const add = (subject: string, unit: unknown): void => {
 		if (unit === "imperial") own.push([subject, "°F"], [subject, "mph"]);
@@ -31,23 +26,21 @@ export function unitsIn(
 		else add(subject, value);
 		const owner =
 			key.length <= 5 && subject === "" && typeof value === "string" ? ownerOfUnit(record, value) : undefined;
-		// A signal that stores values as they are sent would get an object in place of the number.
-		const isDefault = owner !== undefined && typeNamed(owner)?.unit === value;
-		if (owner !== undefined && !(isDefault && isStoredAsSent(owner))) add(plainName(owner), value);
+		if (owner !== undefined) add(plainName(owner), value);
 	}
 	return own.length === 0 ? outer : [...own, ...outer].slice(0, MAX_STATED);
 }
 
 const MAX_STATED = 64;
 
-/** Returns the field to which a plain `unit` refers: the record's value, or else its only number without another default unit. */
+/** Returns the field to which a plain `unit` refers: the record's value, or else its only number. */
 function ownerOfUnit(record: JsonRecord, unit: string): string | undefined {
 	const keys = Object.keys(record).filter((key) => numberIn(record[key]) !== undefined);
 	const others = keys.filter((key) => roleOf(key, 0) === undefined && !TIME_NAMES.includes(plainName(key)));
-	const isOnly =
-		others.length === 1 &&
-		(typeNamed(others[0]!)?.unit ?? unit) === unit &&
-		(isKnownUnit(unit) || unit.includes("/"));
+	const [only = "", further] = others;
+	// In `{"humidity": 40, "unit": "C"}`, the unit is a setting for the device's temperatures.
+	const isForOthers = Boolean(typeNamed(only)?.unit) && wordsFor(unit)?.test(only) === false;
+	const isOnly = further === undefined && isUnitAfterNumber(unit) && !isForOthers;
 	return keys.find((key) => roleOf(key, 0) === "value") ?? (isOnly ? others[0] : undefined);
 }
 
@@ -59,20 +52,11 @@ const wordsFor = cached(
 export const isMeasuredIn = (unit: string, ...names: string[]): boolean =>
 	names.every((name) => wordsFor(unit)?.test(name));
 
-const wordsForRareUnit = cached(
-	(unit) => Object.entries(QUANTITIES).find(([base]) => convertChangedUnit(1, unit, base) !== undefined)?.[1],
-);
-
-/** Like {@link isMeasuredIn}. A rare unit also counts if its field names the quantity, as `SpeedUnit` does. */
-function appliesTo(name: string, [subject, unit]: StatedUnit): boolean {
-	if (subject === "") return isMeasuredIn(unit, name);
-	return [name, subject].every((each) => wordsForRareUnit(unit)?.test(each));
-}
-
 /** Returns the stated unit that applies to a field, given its key and its signal's name. */
 export function unitAmong(units: readonly StatedUnit[], key: string, name: string): string | undefined {
 	const names = [key, name].map(plainName);
-	const fits = (stated: StatedUnit) => appliesTo(name, stated) && !NO_MEASURE.test(key);
+	const fits = ([subject, unit]: StatedUnit): boolean =>
+		isMeasuredIn(unit, name, subject || name) && !NO_MEASURE.test(key);
 	return (units.find(([subject]) => names.includes(subject)) ?? units.find(fits))?.[1];
 }
 

@@ -1,13 +1,6 @@
-import {
-	findAttributeType,
-	guessSignalType,
-	isShortElectrode,
-	isUnit,
-	OTHER_NUMBER,
-	unitSymbol,
-} from "@sensocto/protocol";
+import { findAttributeType, guessSignalType, isShortElectrode, OTHER_NUMBER } from "@sensocto/protocol";
 import { typicalInterval } from "../recording/beat-signals.ts";
-import { splitName } from "./name-units.ts";
+import { listedWithUnit, splitName } from "./name-units.ts";
 import { BEAT_NAME, typeNamed } from "./names.ts";
 import type { RecipeColumn, Source } from "./recipe.ts";
 
@@ -47,8 +40,7 @@ export function suggestColumn(
 		if (listed !== undefined && (unit ?? listed.unit) === listed.unit) return listed;
 		return { type: isTemperature(name, unit) ? "temperature" : undefined, unit };
 	}
-	const needsUnit = source === "message" && (type === "temperature" || type === "pressure");
-	return { type: needsUnit && unit === undefined ? undefined : type, unit };
+	return { type, unit };
 }
 
 /** An acceleration is not measured in gauss. */
@@ -65,26 +57,6 @@ function typeOfName(name: string, bare: string, sample: ColumnSample, source: So
 	// The catalogue lists `heartbeat` as an ECG, but people also use it for a heart rate.
 	const isRate = unit !== null || ((rateHz ?? 0) < MIN_WAVEFORM_HZ && !contradicts(type, values));
 	return source === "file" && type !== listed && isRate ? type : undefined;
-}
-
-const STATISTIC = /^(?:mean|avg|average|median|min|max|sd|std|stdev|var|range|delta|diff)$/i;
-
-const listedType = (name: string) => typeNamed(BEAT_NAME.test(name) ? "rr" : name);
-
-/** Reads a name that ends with a catalogue name, in the singular or plural, and that type's own unit. */
-function listedWithUnit(name: string): RecipeColumn | undefined {
-	const words = name.slice(-64).split(/[-_ ]|(?<=[a-z])(?=[A-Z]|ms$)/);
-	const last = words.pop()!.toLowerCase();
-	if (words.length === 0 || !isUnit(last)) return undefined;
-	for (let from = 0; from < words.length; from++) {
-		const rest = words.slice(from).join("_");
-		const listed = listedType(rest) ?? listedType(rest.replace(/s$/, ""));
-		// A statistic of beat intervals, such as `mean_rr_ms`, is not a beat.
-		if (listed?.type === "rr" && words.some((word) => STATISTIC.test(word))) return undefined;
-		if (listed?.shape === "scalar" && listed.unit === unitSymbol(last))
-			return { type: listed.type, unit: listed.unit };
-	}
-	return undefined;
 }
 
 /** Returns whether only its unit shows that a signal is a temperature. */

@@ -2,6 +2,7 @@ import { convertUnit, OTHER_NUMBER, phrase } from "@sensocto/protocol";
 import { BEAT_NAME } from "../recipe/names.ts";
 import type { BlockBuilder } from "./block-builder.ts";
 import type { Reading, SampleBlock, Signal } from "./recording.ts";
+import { needsOption } from "./unreadable.ts";
 
 /** Beat-to-beat intervals in ms. */
 export const RR: Signal = { name: "RR", type: "rr", unit: "ms", rateHz: null };
@@ -40,6 +41,7 @@ export const typicalBeat = (intervals: Iterable<number>): number => typicalInter
 
 interface Conversion {
 	readonly signal: Signal;
+	/** The length of the unit in ms, which places beats whose rows repeat them. */
 	readonly scale: number;
 	/** Time of the previous beat; null if the times are left unchanged. */
 	lastMs: number | null;
@@ -92,15 +94,15 @@ export class BeatSignals {
 		const { held, scale, signal } = conversion;
 		if (signal.type !== "rr") return { ...block, signal };
 		const [times, values]: [number[], number[]] = [[], []];
-		for (const [at, read] of block.values.entries()) {
-			const [time, value] = [block.times[at]!, scale === 1 ? read : Number((read * scale).toPrecision(12))];
+		for (const [at, value] of block.values.entries()) {
+			const time = block.times[at]!;
 			// Zero fills the rows without a beat.
 			if (value === 0 || (held && (value === held.value || Number.isNaN(value)))) continue;
 			if (held) {
 				// Equal consecutive intervals show only in how long the value was repeated.
-				const equal = Math.round((time - held.time - value) / held.value);
+				const equal = Math.round(((time - held.time) / scale - value) / held.value);
 				for (let beat = 1; beat <= equal && equal <= MAX_EQUAL_BEATS; beat++) {
-					times.push(this.#ordered(held.time + beat * held.value, conversion));
+					times.push(this.#ordered(held.time + beat * held.value * scale, conversion));
 					values.push(held.value);
 				}
 				Object.assign(held, { time, value });
@@ -117,10 +119,10 @@ export class BeatSignals {
 		const isDeclared = signal.type === "rr" && (isChosen || signal.unit === null || signal.rateHz !== null);
 		const isNamed = named !== null && signal.type === undefined;
 		if (!(isDeclared || isNamed) || signal.fields || (signal.attributeId && !isChosen)) return null;
-		const unit = signal.unit ?? named?.[1] ?? null;
+		const unit = (this.#reading.correctionOf(signal.name)?.unit || signal.unit) ?? named?.[1] ?? null;
 		const typical = typicalBeat(values as Float64Array);
 		const statedMs = unit === null ? typical : (convertUnit(typical, unit, "ms") ?? Number.NaN);
-		const isSeconds = (unit === null || statedMs === typical) && isBeatInterval(typical * 1_000);
+		const isSeconds = unit === null && isBeatInterval(typical * 1_000);
 		// RR also abbreviates the respiratory rate and blood pressure.
 		const other = { signal: { ...signal, type: OTHER_NUMBER.type }, scale: 1, lastMs: null };
 		if (!isSeconds && !isBeatInterval(statedMs)) return isDeclared ? null : other;
@@ -139,15 +141,23 @@ export class BeatSignals {
 			this.#reading.note("layout_assumed", phrase`${file}: many intervals in "${name}" are longer than 3 s.`);
 		if (rows === "held")
 			this.#reading.note("layout_assumed", phrase`${file}: repeats in "${name}" were read as one beat.`);
+		const stored = this.#reading.storedOf(signal)?.unit;
+		if (isSeconds && stored === "ms")
+			throw needsOption(
+				"recipe",
+				file,
+				phrase`intervals without a unit in "${name}", which are too short for a signal in ms`,
+				phrase`Set their unit.`,
+			);
 		if (isSeconds)
 			this.#reading.note(
 				"unit_assumed",
-				phrase`${this.#file}: the intervals in "${signal.name}" were assumed to be seconds, and were converted to ms.`,
+				phrase`${this.#file}: the intervals in "${signal.name}" have no unit, and are too short for ms. Set their unit to analyse them.`,
 			);
 		return {
-			signal: { ...signal, type: "rr", unit: isSeconds ? "ms" : (unit ?? "ms"), rateHz: null },
+			signal: { ...signal, type: "rr", unit, rateHz: null },
 			...(rows === "held" && { held: { time: Number.NaN, value: Number.NaN } }),
-			scale: isSeconds ? 1_000 : 1,
+			scale: toMs,
 			// Some files list the newest row first.
 			lastMs: times.at(-1)! >= times[0]! ? Number.NEGATIVE_INFINITY : null,
 		};

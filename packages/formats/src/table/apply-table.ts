@@ -1,7 +1,7 @@
-import { phrase } from "@sensocto/protocol";
+import { nameWithUnit, phrase } from "@sensocto/protocol";
 import { hasTextCodes } from "../recipe/apply-column.ts";
 import { PERSONAL_LABEL } from "../recipe/names.ts";
-import { areIncompatible, inUnit, nameWithUnit } from "../recipe/other-units.ts";
+import { areIncompatible, inUnit } from "../recipe/other-units.ts";
 import { passes } from "../recipe/row-fields.ts";
 import { baseName } from "../recording/base-name.ts";
 import { BlockBuilder, lastBlocks } from "../recording/block-builder.ts";

@@ -1,5 +1,5 @@
 import { isUnit } from "@sensocto/protocol";
-import { isCellUnit } from "../recipe/name-units.ts";
+import { bracketedUnit } from "../recipe/name-units.ts";
 import { TIME_NAME } from "../recipe/names.ts";
 import type { Source } from "../recipe/recipe.ts";
 import { cellsOf, SEPARATORS, textOfCell, withoutQuoted } from "./cells.ts";
@@ -48,12 +48,17 @@ export const hasRowNames = (lines: readonly string[]): boolean =>
 	lines.every((line) => NAMED_ROW.test(line) && /\d|NA|TRUE|FALSE/.test(withoutQuoted(line))) &&
 	new Set(lines.map((line) => line.split('"', 2)[1])).size === lines.length;
 
-/** Returns the column names and units from the header row and the optional row of units below it. */
+/**
+ * Returns the column names and units from the header row and the optional row of units below it.
+ *
+ * @param isKnownName Whether the recipe or the sensor has a signal with a whole header as its name. That name stays.
+ */
 export function titlesOf(
 	above: readonly (readonly string[])[],
 	width: number,
 	dataWidth: number,
 	head: TablePreamble & KnownLayout,
+	isKnownName: (title: string) => boolean,
 ): { names: string[]; units: (string | null)[] } {
 	const rows = above.filter(
 		(row, index) =>
@@ -67,7 +72,7 @@ export function titlesOf(
 	const unitsAt = above.findIndex((row) => row[0] === "TS");
 	if (above[unitsAt - 1]?.some(isTimeTitle)) [titles, units] = [above[unitsAt - 1]!, above[unitsAt]!];
 	else if (before !== undefined && isProcessingRow(titles) && (titles.includes("Smp") || isUnitRow(titles)))
-		return titlesOf(above.slice(0, above.lastIndexOf(titles)), width, dataWidth, head);
+		return titlesOf(above.slice(0, above.lastIndexOf(titles)), width, dataWidth, head, isKnownName);
 	else if (
 		before !== undefined &&
 		before.length === titles.length &&
@@ -83,7 +88,10 @@ export function titlesOf(
 	const result = { names: [] as string[], units: [] as (string | null)[] };
 	for (let index = 0; index < width; index++) {
 		const title = textOfCell((named[index] ?? "").trim());
-		const { name, unit } = head.units?.[index] ? { name: title, unit: null } : splitTitle(title);
+		const { name, unit } =
+			head.units?.[index] || (title.endsWith(")") && isKnownName(title))
+				? { name: title, unit: null }
+				: splitTitle(title);
 		result.names.push(numbered(name));
 		const below = unbracketed(units[index] ?? "");
 		result.units.push(unit ?? (below === "" || NO_UNIT.test(below) || NOT_A_UNIT.test(below) ? null : below));
@@ -104,7 +112,7 @@ export function numbering(): (name: string) => string {
 /** Splits a header into its name and its unit. */
 export function splitTitle(title: string, source: Source = "file"): { name: string; unit: string | null } {
 	const [, plain, square, round] = WITH_UNIT.exec(title) ?? [];
-	const unit = square ?? (source === "file" && round !== undefined && isUnit(round) ? round : null);
+	const unit = square ?? (source === "file" && round !== undefined && bracketedUnit(title) ? round : null);
 	if (unit === null) return { name: title, unit };
 	return { name: plain!, unit: INDEX.test(unit) ? null : unit };
 }
@@ -127,7 +135,7 @@ export const isTimeTitle = (cell: string): boolean => TIME_NAME.test(cell) && !i
 const unbracketed = (cell: string): string => cell.trim().replace(/^[[(](.*)[\])]$/, "$1");
 
 const isUnitCell = (cell: string): boolean =>
-	isCellUnit(unbracketed(cell)) || NO_UNIT.test(unbracketed(cell)) || /^\s*(?:\[.*\]|a\.u\.)\s*$/.test(cell);
+	isUnit(unbracketed(cell)) || NO_UNIT.test(unbracketed(cell)) || /^\s*(?:\[.*\]|a\.u\.)\s*$/.test(cell);
 
 /** Removes the unit from a header. */
 export const withoutUnit = (title: string): string => WITH_UNIT.exec(title)?.[1] ?? title;

@@ -3,7 +3,7 @@ import { isUnitText } from "../recipe/name-units.ts";
 import { ID_TITLE, PERSON_TITLE, SIGNAL_TITLE, UNIT_TITLE, VALUE_TITLE } from "../recipe/names.ts";
 import type { TableLayout, TableSample, ValueColumn } from "./table-layout.ts";
 
-/** The headers of units that every release has used. */
+/** Headers that always denote a column of units. */
 const FIRST_UNIT_TITLE = /^(?:unit|einheit)$/i;
 
 /** Finds the columns of a long-format table, by their headers or else by their cells. Returns null for other tables. */

@@ -3,7 +3,7 @@ import { MAX_DEGREES } from "../message/position-values.ts";
 import { applyColumn } from "../recipe/apply-column.ts";
 import { unitInCell } from "../recipe/name-units.ts";
 import { POSITION_COLUMNS } from "../recipe/names.ts";
-import { contradictsDefault, inUnit } from "../recipe/other-units.ts";
+import { areIncompatible, inUnit } from "../recipe/other-units.ts";
 import type { Reading } from "../recording/recording.ts";
 import type { ReadNumber } from "../time/timing.ts";
 import { filterIfMajority } from "./cells.ts";
@@ -68,7 +68,7 @@ function readerOf(
 	const stated = chosen.unit ?? (isScaled ? null : column.unit) ?? target;
 	// A reference may follow the unit, as in `ft MSL`.
 	const unit = isUnit(stated) ? stated : (stated.split(/[ _,]/)[0] ?? "");
-	if (contradictsDefault(unit, target) || (column.isOffGlobe && !isScaled)) return undefined;
+	if ((isUnit(unit) && areIncompatible(unit, target)) || (column.isOffGlobe && !isScaled)) return undefined;
 	const scale = applyColumn(chosen).number;
 	const limit = limitOf(field);
 	return (cell) => {

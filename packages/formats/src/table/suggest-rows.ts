@@ -170,7 +170,9 @@ export function suggestRows(
 			phrase`more than ${MAX_COLUMNS} columns`,
 			phrase`Save it with one line per sample.`,
 		);
-	const { names, units: stated } = titlesOf(titles, width, titledWidth, head);
+	const { names, units: stated } = titlesOf(titles, width, titledWidth, head, (name) =>
+		Boolean(reading.columnOf(name) ?? reading.storedOf({ name, unit: null, rateHz: null })),
+	);
 	const units = stated.map((unit, index) => unit ?? known.unitOf?.(names[index]!) ?? null);
 	if (named !== undefined && !names.includes(named.field)) return withNamedHeader(named.row);
 	if (lacksFirstTitle) head.names = [null, ...names.slice(1)];

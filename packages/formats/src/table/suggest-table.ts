@@ -1,4 +1,4 @@
-import { convertUnit, findAttributeType, HOUR_MS, type JsonRecord, phrase } from "@sensocto/protocol";
+import { convertUnit, findAttributeType, HOUR_MS, isUnit, type JsonRecord, phrase } from "@sensocto/protocol";
 import { mayBeVoltage, waveformOfFile } from "../columns/signal-types.ts";
 import { isLocal } from "../message/record-time.ts";
 import { isUnitText, splitName, unitInCell } from "../recipe/name-units.ts";
@@ -79,7 +79,7 @@ export function suggestTable(
 		!isOwn &&
 		(PERSONAL_LABEL.test(names[index]!) ||
 			(time?.others.includes(index) === true && /^timestamp/i.test(names[index]!)));
-	const neighbours = unitsIn(firstRecord(context)).filter(([, unit]) => isNeighbourUnit(unit));
+	const neighbours = neighbourUnits(firstRecord(context));
 	const all = indices.flatMap((index) => valueColumn(context, index, neighbours));
 	// In a wide table written by Sensocto, "signal" and "value" are ordinary column names.
 	const long = isDescribed || (isOwn && !names.includes("attribute_id")) ? null : longOf(context, all);
@@ -229,9 +229,13 @@ function hasSameTimes({ rows }: TableSample, index: number, times: Float64Array)
 	});
 }
 
-/** A column `unit` may also name a ward. Beat intervals are scaled by their magnitude, which a time unit would prevent. */
-const isNeighbourUnit = (text: string): boolean =>
-	isUnitText(text) && convertUnit(1, text, "ms") === undefined;
+/** Returns the units that columns state for others. A single letter under a plain `unit` may name a ward instead. */
+function neighbourUnits(record: JsonRecord): StatedUnit[] {
+	const stated = unitsIn(record);
+	const isPlain = (text: string): boolean =>
+		stated.some(([subject, unit]) => subject === "" && unit === text);
+	return stated.filter(([, unit]) => isUnitText(unit) || (isUnit(unit) && !isPlain(unit)));
+}
 
 /** Returns whether all texts equal the first, or are units that can be converted to it. */
 const areConvertible = ([first, ...others]: readonly (string | undefined)[]): boolean =>

@@ -1,7 +1,7 @@
-import type { JsonValue } from "@sensocto/protocol";
+import { isUnit, type JsonValue } from "@sensocto/protocol";
 import { hasTextCodes } from "../recipe/apply-column.ts";
 import { unitInCell } from "../recipe/name-units.ts";
-import { areIncompatible, inUnit, isDefiniteUnit } from "../recipe/other-units.ts";
+import { areIncompatible, inUnit } from "../recipe/other-units.ts";
 import { intervalWriter, RR } from "../recording/beat-signals.ts";
 import { BlockBuilder } from "../recording/block-builder.ts";
 import type { Device, Reading, Signal } from "../recording/recording.ts";
@@ -178,7 +178,7 @@ function singleTaker(column: ValueColumn, signal: Signal, number: ReadNumber): R
 
 /** Returns whether a cell's unit is certainly not its column's. A cell may shorten that, as `20°` does for °C. */
 const contradictsHeader = (stated: string, header: string): boolean =>
-	!header.startsWith(stated) && areIncompatible(stated, header) && isDefiniteUnit(header);
+	!header.startsWith(stated) && areIncompatible(stated, header) && isUnit(header);
 
 /** Nearly all cells end with a digit, and need no search for a unit. */
 const mayHaveUnit = (cell: string): boolean => cell.charCodeAt(cell.length - 1) > 57 || cell.endsWith("%");

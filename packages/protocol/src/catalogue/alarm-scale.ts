@@ -48,8 +48,7 @@ export function alarmLevel(type: AttributeType, sample: unknown): AlarmLevel {
 
 /** Returns the level of the payload that a sensor's summary lists as a signal's last value. */
 export function lastLevel(type: AttributeType, payload: unknown): AlarmLevel {
-	// Without a unit, the reader does not convert the stored value a second time.
-	const sample = valueReader(type, "").sample(payload);
+	const sample = valueReader(type, { stated: null }).sample(payload);
 	return sample === undefined ? null : alarmLevel(type, sample);
 }
 

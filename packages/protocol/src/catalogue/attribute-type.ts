@@ -15,12 +15,8 @@ export interface Field {
 	keys?: readonly string[];
 	/** Sentinel values that devices send for "no value", in the catalogue's unit. */
 	unknown?: readonly number[];
-	/**
-	 * Set if devices may send this percentage as a fraction (0.5 for 50 %). `always`: values up to 1 are read as
-	 * fractions, because a true value of 1 % or less is impossible. `until-percent`: values up to 1 are read as fractions
-	 * until the device sends a value greater than 1.
-	 */
-	share?: "always" | "until-percent";
+	/** The largest valid magnitude. A payload with a larger one is not a value of the type. */
+	limit?: number;
 }
 
 /** Which samples a viewer receives: all, the latest of each window, or each one immediately. */
@@ -38,8 +34,10 @@ export interface AttributeType {
 	type: string;
 	/** Display name. */
 	title: string;
-	/** Canonical unit, or null if unitless. It applies unless the device declares another unit. */
+	/** Canonical unit, or null if unitless. A device that declares the type states this unit, unless it declares another. */
 	unit: string | null;
+	/** Set if the quantity has no other unit in use, so that a name which suggests the type also implies the unit. */
+	hasOneUnit?: true;
 	/** Decimal places. */
 	digits: number;
 	/** Plausible range in the canonical unit. Values outside it are still stored. */

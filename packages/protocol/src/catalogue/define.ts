@@ -15,11 +15,10 @@ export function scalar(
 	type: string,
 	title: string,
 	unit: string | null,
-	{ keys, share, states, unknown, ...options }: ScalarOptions = {},
+	{ keys, states, unknown, ...options }: ScalarOptions = {},
 ): AttributeType {
 	const field: Field = { name: "value" };
 	if (keys !== undefined) field.keys = keys;
-	if (share !== undefined) field.share = share;
 	if (states !== undefined) field.states = states;
 	if (unknown !== undefined) field.unknown = unknown;
 	return {

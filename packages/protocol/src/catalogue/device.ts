@@ -25,7 +25,6 @@ export const DEVICE: readonly AttributeType[] = [
 				digits: 0,
 				keys: ["value", "battery", "battery_level"],
 				unknown: [-1, 255],
-				share: "until-percent",
 			},
 			{ name: "charging", unit: "", states: [false, true] },
 			{ name: "voltage", unit: "V", digits: 2 },

@@ -17,7 +17,6 @@ export const ENVIRONMENT: readonly AttributeType[] = [
 	scalar("humidity", "Humidity", "%", {
 		...LENS,
 		keys: ["humidity"],
-		share: "until-percent",
 		digits: 0,
 		plausible: [0, 100],
 		display: [0, 100],

@@ -18,6 +18,7 @@ export const HEALTH: readonly AttributeType[] = [
 		chunkRateHz: 512,
 	}),
 	scalar("heartrate", "Heart rate", "bpm", {
+		hasOneUnit: true,
 		keys: ["bpm", "heartrate", "heart_rate", "hr"],
 		unknown: [0],
 		digits: 0,
@@ -58,7 +59,6 @@ export const HEALTH: readonly AttributeType[] = [
 	),
 	scalar("signal_quality", "Signal quality", "%", {
 		keys: ["quality"],
-		share: "until-percent",
 		digits: 0,
 		plausible: [0, 100],
 		display: [0, 100],
@@ -67,7 +67,6 @@ export const HEALTH: readonly AttributeType[] = [
 	scalar("spo2", "Blood oxygen", "%", {
 		keys: ["spo2"],
 		unknown: [0, 127, 2047],
-		share: "always",
 		digits: 0,
 		plausible: [40, 100],
 		display: [80, 100],
@@ -86,6 +85,7 @@ export const HEALTH: readonly AttributeType[] = [
 		chunkRateHz: 25,
 	}),
 	scalar("breathing_rate", "Breathing rate", "/min", {
+		hasOneUnit: true,
 		plausible: [2, 80],
 		display: [4, 40],
 		intervalMs: 5000,
@@ -93,6 +93,7 @@ export const HEALTH: readonly AttributeType[] = [
 		aliases: ["breath_rate", "respiration_rate", "respiratory_rate"],
 	}),
 	scalar("estimated_breathing_rate", "Estimated breathing rate", "/min", {
+		hasOneUnit: true,
 		digits: 0,
 		plausible: [2, 80],
 		display: [4, 40],

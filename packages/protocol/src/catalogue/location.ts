@@ -8,8 +8,9 @@ export const LOCATION: readonly AttributeType[] = [
 		"Position",
 		null,
 		[
-			{ name: "latitude", unit: "°", digits: 5, keys: ["lat"] },
-			{ name: "longitude", unit: "°", digits: 5, keys: ["lon", "lng", "long"] },
+			{ name: "latitude", unit: "°", digits: 5, keys: ["lat"], limit: 90 },
+			// Some devices count longitudes from 0 to 360.
+			{ name: "longitude", unit: "°", digits: 5, keys: ["lon", "lng", "long"], limit: 360 },
 			{ name: "accuracy", unit: "m", digits: 0, unknown: [-1] },
 			{ name: "altitude", unit: "m", digits: 0, keys: ["alt", "ele"] },
 			{ name: "speed", unit: "m/s", digits: 1, unknown: [-1] },

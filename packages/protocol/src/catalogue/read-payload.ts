@@ -89,6 +89,7 @@ function readVector(
 		for (let i = 0; i < sample.length; i++) {
 			const value = components.read(i, lookUp(payload, type.fields[i]!), unit);
 			if (value === undefined) continue;
+			if (Math.abs(value) > (type.fields[i]!.limit ?? Number.POSITIVE_INFINITY)) return undefined;
 			sample[i] = value;
 			readable = true;
 		}

@@ -1,7 +1,8 @@
 import type { AttributeType, Field } from "../catalogue/attribute-type.ts";
 import { rangeIn } from "../catalogue/range-in.ts";
 import { readNumber, readState } from "../catalogue/read-number.ts";
-import { applyRelation, relateUnits, type UnitRelation } from "../units/convert-unit.ts";
+import { applyRelation, relateUnits } from "../units/convert-unit.ts";
+import { decideUnit, type SignalUnits, type UnitDecision } from "../units/decide-unit.ts";
 import { isMissing, readNumberText } from "./number-text.ts";
 
 /** Common sentinel values for "no value". They apply only if they are outside the type's plausible range. */
@@ -9,6 +10,14 @@ const SENTINELS: readonly number[] = [
 	...[-999, -9_999, -32_768, 32_767, 65_535],
 	...[-(2 ** 31), 2 ** 31 - 1, 2 ** 32 - 1],
 ];
+
+/** The units with which an attribute's values are read. */
+export interface ReaderUnits extends SignalUnits {
+	/** The unit that the device has declared for numbers without one. It takes precedence over the recipe's. */
+	readonly declared?: string | undefined;
+	/** Settles the recipe's unit from a number without one, while that unit is still open. */
+	readonly settle?: ((value: number) => string | undefined) | undefined;
+}
 
 /**
  * Reads one component of an attribute's samples in any supported form, and returns a number in the attribute's unit.
@@ -19,36 +28,31 @@ const SENTINELS: readonly number[] = [
 export class ComponentReader {
 	readonly #field: Field;
 	readonly #isScalar: boolean;
-	/** Unit of the results, or null if unitless. */
-	readonly #unit: string | null;
-	/** Conversion for numbers without a unit, if the device declared a unit other than the component's. */
-	readonly #declared: UnitRelation | null;
+	readonly #units: SignalUnits;
+	/** What happens to numbers without a unit. */
+	readonly #bare: UnitDecision;
+	readonly #settle: ReaderUnits["settle"];
 	readonly #sentinels: readonly number[];
 	/** Fast path: numbers in this range need no conversion or sentinel check. */
 	readonly #fastPathFrom: number;
 	readonly #fastPathTo: number;
-	/** Whether the device sends fractions (0 to 1) instead of percentages, judging by its values so far. */
-	#isShare: boolean | null = null;
 
-	/**
-	 * @param unit the attribute's unit.
-	 * @param deviceUnit the unit of numbers that do not specify one.
-	 */
-	constructor(type: AttributeType, index: number, unit: string | null, deviceUnit: string | null) {
+	constructor(type: AttributeType, index: number, units: ReaderUnits) {
 		const field = type.fields[index]!;
 		this.#field = field;
 		this.#isScalar = type.shape === "scalar";
-		const own = field.unit ?? unit ?? type.unit;
-		this.#unit = own === "" ? null : own;
-		this.#declared = declaredRelation(deviceUnit, this.#unit);
+		this.#units = field.unit === undefined ? units : { stated: field.unit };
+		// The unit of an attribute such as `imu` describes the components that it fits.
+		this.#bare = decideUnit(this.#units, units.declared ?? units.inRecipe ?? units.stated);
+		this.#settle = index === 0 && units.declared === undefined ? units.settle : undefined;
+		const unit = this.#units.chosen || this.#units.stated || null;
 		const isValue = index === 0 && (type.shape === "scalar" || type.bare === true);
-		const plausible = isValue ? rangeIn(type, "plausible", this.#unit) : undefined;
-		this.#sentinels = [...fieldSentinels(field, field.unit ?? type.unit, this.#unit)];
+		const plausible = isValue ? rangeIn(type, "plausible", unit) : undefined;
+		this.#sentinels = [...fieldSentinels(field, field.unit ?? type.unit, unit)];
 		if (plausible !== undefined && type.waveform === undefined)
 			this.#sentinels = [...this.#sentinels, ...SENTINELS.filter((marker) => isOutside(marker, plausible))];
-		const isCalm = this.#declared === null && field.share !== "until-percent";
-		const fastPath =
-			this.#sentinels.length === 0 && field.share === undefined ? EVERYTHING : (plausible ?? NOTHING);
+		const isCalm = this.#bare.action !== "convert" && this.#settle === undefined;
+		const fastPath = this.#sentinels.length === 0 ? EVERYTHING : (plausible ?? NOTHING);
 		[this.#fastPathFrom, this.#fastPathTo] = isCalm ? fastPath : NOTHING;
 	}
 
@@ -70,53 +74,31 @@ export class ComponentReader {
 			return readState(states, value) ?? (isMissing(value) ? Number.NaN : undefined);
 		if (isMissing(value)) return Number.NaN;
 		if (typeof value === "number") return this.#inUnit(value, unit);
-		if (typeof value !== "string") return undefined;
-		const text = readNumberText(value);
-		return typeof text === "object" ? this.#inUnit(text.value, text.unit ?? unit) : undefined;
+		const text = typeof value === "string" ? readNumberText(value) : undefined;
+		if (typeof text !== "object") return undefined;
+		if (text.unit === undefined) return this.#inUnit(text.value, unit);
+		const decision = decideUnit(this.#units, text.unit);
+		return decision.action === "separate" ? undefined : this.#decided(text.value, decision);
 	}
 
-	#inUnit(value: number, unit: string | undefined): number | undefined {
-		if (unit === undefined || this.#unit === null) return this.number(value);
-		if (this.#sentinels.includes(value)) return Number.NaN;
-		const relation = relateUnits(unit, this.#unit);
-		// A vector's components can have different units, so assume that an incompatible unit refers to another component.
-		if (relation === "different") return this.#isScalar ? undefined : this.number(value);
-		// A percentage such as `%RH` is never a fraction.
-		if (relation === undefined && this.#unit === "%" && unit.includes("%")) return value;
-		// An unknown unit is treated as another spelling of the attribute's unit.
-		return relation === undefined ? this.number(value) : applyRelation(relation, value);
+	/** A vector's components can have different units, so a payload's unit that does not fit refers to another component. */
+	#inUnit(value: number, unit: string | undefined): number {
+		return unit === undefined ? this.number(value) : this.#decided(value, decideUnit(this.#units, unit));
 	}
 
 	#unusual(value: number): number {
-		const { share } = this.#field;
-		const isPercent = share !== undefined && this.#unit === "%";
-		if (isPercent && value > 1 && value <= 100) {
-			this.#isShare = false;
-			return value;
-		}
-		if (this.#sentinels.includes(value)) return Number.NaN;
-		if (isPercent && value > 0 && value <= 1) return this.#percent(value, share === "always");
-		if (!Number.isFinite(value)) return Number.NaN;
-		return this.#declared === null ? value : applyRelation(this.#declared, value);
+		const isOpen = this.#settle !== undefined && !this.#sentinels.includes(value);
+		return this.#decided(value, isOpen ? decideUnit(this.#units, this.#settle(value)) : this.#bare);
 	}
 
-	/** Reads a number up to 1, which the device may have meant as a fraction (0.5 for 50 %) or as a percentage. */
-	#percent(value: number, isAlways: boolean): number {
-		if (value < 1) this.#isShare ??= true;
-		// Rounding removes the floating-point error of, for example, 0.57 × 100.
-		return isAlways || this.#isShare === true ? Math.round(value * 1e8) / 1e6 : value;
+	#decided(value: number, decision: UnitDecision): number {
+		if (!Number.isFinite(value) || this.#sentinels.includes(value)) return Number.NaN;
+		return decision.action === "convert" ? applyRelation(decision.relation, value) : value;
 	}
 }
 
 const EVERYTHING = [-Number.MAX_VALUE, Number.MAX_VALUE] as const;
 const NOTHING = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY] as const;
-
-/** Returns the conversion from the device's unit to the component's, if both have a unit and the units differ. */
-function declaredRelation(declared: string | null, own: string | null): UnitRelation | null {
-	if (declared === null || own === null || declared === own) return null;
-	const relation = relateUnits(declared, own);
-	return typeof relation === "object" && (relation.scale !== 1 || relation.offset !== 0) ? relation : null;
-}
 
 /**
  * Yields a field's sentinel values, both unchanged and converted to the device's unit. A device may convert a sentinel

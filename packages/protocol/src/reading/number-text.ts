@@ -37,10 +37,16 @@ const COMMA_GROUPS = /^[+-]?[1-9]\d{0,2}(?:,\d{3})+(?:\.\d+)?$/;
 const POINT_GROUPS = /^[+-]?[1-9]\d{0,2}(?:\.\d{3})+(?:,\d+)?$/;
 /** Spaces and apostrophes between groups of three digits. */
 const GROUP_SPACES = /(?<=\d)[\s\u00a0\u2009\u202f'’](?=\d{3}(?:\D|$))/g;
-const WITH_UNIT = /^(.*?[\d.])\s*([^\d\s.,+-]\D{0,11}\d?)$/;
+const WITH_UNIT = /^(.*?[\d.])\s*([^\d\s.,+-]\D{0,11}(?:\d(?:O|\/\D{1,6})?)?)$/;
 
-/** An integer with a capital letter attached is a label (`868M`, `5G`, `4K`), except for degrees and volts. */
-const LABEL = /^\s*\d+(?![CFV])[A-Z]\s*$/;
+/** An integer with a capital letter attached is a label (`868M`, `5G`, `4K`), except for degrees, volts and watts. */
+const LABEL = /^\s*\d+(?![CFVW])[A-Z]\s*$/;
+
+/** A quotient of two symbols, such as `pcs/L`. Its form shows that it is a unit, even if it is unknown. */
+const QUOTIENT = /^[\p{L}°]{1,4}\/[\p{L}\d²³]{1,4}$/u;
+
+/** Returns whether a text after a number is its unit. */
+export const isUnitAfterNumber = (text: string): boolean => isUnit(text) || QUOTIENT.test(text);
 
 /** Returns whether a value means "no value": null, a non-finite number, or a word such as `unavailable`. */
 export function isMissing(value: unknown): boolean {
@@ -51,7 +57,7 @@ export function isMissing(value: unknown): boolean {
 /** Returns whether a string is a number, with or without a unit. Includes numbers with an ambiguous comma. */
 export function isNumberText(text: string): boolean {
 	if (LABEL.test(text)) return false;
-	const read = readNumberText(text, isUnit);
+	const read = readNumberText(text);
 	return typeof read === "object" || read === "ambiguous";
 }
 
@@ -60,7 +66,10 @@ export function isNumberText(text: string): boolean {
  *
  * @param isTail returns whether a suffix may follow the number.
  */
-export function readNumberText(text: string, isTail: (text: string) => boolean = isUnit): NumberText {
+export function readNumberText(
+	text: string,
+	isTail: (text: string) => boolean = isUnitAfterNumber,
+): NumberText {
 	if (text.length > MAX_LENGTH) return "words";
 	if (isMissing(text)) return "missing";
 	const trimmed = text.trim();

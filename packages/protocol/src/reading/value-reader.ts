@@ -1,46 +1,51 @@
 import type { AttributeType } from "../catalogue/attribute-type.ts";
 import { type Components, readPayload, type Sample } from "../catalogue/read-payload.ts";
-import { ComponentReader } from "./component-reader.ts";
+import { decideUnit, type UnitDecision } from "../units/decide-unit.ts";
+import { ComponentReader, type ReaderUnits } from "./component-reader.ts";
 import { isMissing } from "./number-text.ts";
 
-/** Stateless readers, shared by all attributes of a type that use its canonical unit. */
-const SHARED = new WeakMap<AttributeType, ValueReader>();
+/** The readers of attributes that have their type's unit or none, and no other one. */
+const SHARED = {
+	withUnit: new WeakMap<AttributeType, ValueReader>(),
+	bare: new WeakMap<AttributeType, ValueReader>(),
+};
 
-/**
- * Returns the reader for an attribute.
- *
- * @param unit the attribute's unit: the one declared by its device, or else the type's.
- * @param deviceUnit the unit of numbers that do not specify one, if different.
- */
-export function valueReader(type: AttributeType, unit: string | null, deviceUnit = unit): ValueReader {
-	const remembers = type.fields.some(({ share }) => share === "until-percent");
-	if (remembers || unit !== type.unit || unit !== deviceUnit) return new ValueReader(type, unit, deviceUnit);
-	let reader = SHARED.get(type);
-	if (reader === undefined) {
-		reader = new ValueReader(type, unit);
-		SHARED.set(type, reader);
-	}
+/** Returns the reader for an attribute. */
+export function valueReader(type: AttributeType, units: ReaderUnits): ValueReader {
+	const { chosen, declared, inRecipe, settle, stated } = units;
+	const hasSettings = Boolean(chosen ?? declared ?? inRecipe ?? settle);
+	if (hasSettings || (stated !== null && stated !== type.unit)) return new ValueReader(type, units);
+	const shared = stated === null ? SHARED.bare : SHARED.withUnit;
+	const reader = shared.get(type) ?? new ValueReader(type, { stated });
+	shared.set(type, reader);
 	return reader;
 }
 
 /**
  * Converts the payloads of one attribute to canonical samples. This is the only place that interprets shapes,
  * numbers, units and sentinel values, for all transports.
- *
- * A reader may be stateful: it remembers whether the device sends fractions instead of percentages. See {@link
- * valueReader}.
  */
 export class ValueReader implements Components {
 	readonly type: AttributeType;
+	readonly units: ReaderUnits;
+	/** Whether numbers without a unit belong in this attribute, and not in a further one. */
+	readonly takesNumbers: boolean;
 	readonly #components: readonly ComponentReader[];
 	/** Reader of the first component, which is the only one in a scalar type. */
 	readonly #value: ComponentReader | undefined;
 
-	/** See {@link valueReader} for the units. */
-	constructor(type: AttributeType, unit: string | null, deviceUnit = unit) {
+	constructor(type: AttributeType, units: ReaderUnits) {
 		this.type = type;
-		this.#components = type.fields.map((_, index) => new ComponentReader(type, index, unit, deviceUnit));
+		this.units = units;
+		this.#components = type.fields.map((_, index) => new ComponentReader(type, index, units));
 		this.#value = this.#components[0];
+		this.takesNumbers = this.decide(undefined).action !== "separate";
+	}
+
+	/** Decides about a value that states this unit, or none. Components with units of their own decide for themselves. */
+	decide(unit: string | undefined): UnitDecision {
+		const { declared, inRecipe } = this.units;
+		return decideUnit(this.units, hasCommonUnit(this.type) ? (unit ?? declared ?? inRecipe) : undefined);
 	}
 
 	/** Reads the number of a scalar attribute. Returns NaN for a sentinel that means "unknown". Hot path. */
@@ -57,13 +62,15 @@ export class ValueReader implements Components {
 	 * Reads one value in any form. Returns undefined if it is not valid for this attribute.
 	 *
 	 * @param event the event name that buttons send alongside the value.
+	 * @param unit the unit that the list or chunk around the value states.
 	 */
-	sample(payload: unknown, event?: string): Sample | undefined {
+	sample(payload: unknown, event?: string, unit?: string): Sample | undefined {
 		const { shape } = this.type;
-		if (shape === "scalar" && typeof payload === "number") return this.number(payload);
+		if (shape === "scalar" && typeof payload === "number")
+			return unit === undefined ? this.number(payload) : this.read(0, payload, unit);
 		if (shape === "structured")
 			return typeof payload === "number" && !Number.isFinite(payload) ? null : this.#read(payload);
-		const sample = this.#read(this.#named(payload), event);
+		const sample = this.#read(this.#named(payload), event, unit);
 		return sample === undefined && isMissing(payload) ? this.unknown() : sample;
 	}
 
@@ -79,8 +86,10 @@ export class ValueReader implements Components {
 		return this.#components[index]!.read(value, unit);
 	}
 
-	#read(payload: unknown, event?: string): Sample | undefined {
-		return readPayload(this.type, payload, event, this);
+	#read(payload: unknown, event?: string, outer?: string): Sample | undefined {
+		const components: Components =
+			outer === undefined ? this : { read: (index, value, unit) => this.read(index, value, unit ?? outer) };
+		return readPayload(this.type, payload, event, components);
 	}
 
 	/** Converts an `[x, y, z]` array to an object with named components. */
@@ -90,6 +99,10 @@ export class ValueReader implements Components {
 		return { x, y, z };
 	}
 }
+
+/** Whether the attribute's unit describes the type's first component. */
+const hasCommonUnit = ({ fields: [first] }: AttributeType): boolean =>
+	first !== undefined && first.unit === undefined;
 
 function isTriple({ fields }: AttributeType): boolean {
 	return fields.length === 3 && fields[0]!.name === "x" && fields[1]!.name === "y" && fields[2]!.name === "z";

@@ -10,8 +10,9 @@ export const samplingRateSchema = z.number().positive().max(LIMITS.samplingRateH
 /** Metadata of one attribute as devices send it. Invalid members are dropped. */
 export const attributeMetadataSchema = z.looseObject({
 	attribute_type: textSchema(LIMITS.nameLength).optional().catch(undefined),
+	suggested_type: textSchema(LIMITS.nameLength).optional().catch(undefined),
 	sampling_rate: samplingRateSchema.optional().catch(undefined),
-	unit: textSchema(LIMITS.unitLength).optional().catch(undefined),
+	unit: z.literal("").or(textSchema(LIMITS.unitLength)).optional().catch(undefined),
 	display_name: textSchema(LIMITS.nameLength).optional().catch(undefined),
 	provenance: z.literal("derived").optional().catch(undefined),
 });
@@ -35,10 +36,12 @@ const registerSchema = z
 		attributeId: id,
 		metadata: {
 			attribute_id: id,
-			attribute_type: metadata.attribute_type?.toLowerCase() ?? inferAttributeType(id),
+			attribute_type:
+				(metadata.attribute_type ?? metadata.suggested_type)?.toLowerCase() ?? inferAttributeType(id),
+			is_suggested: metadata.attribute_type === undefined || undefined,
 			sampling_rate: metadata.sampling_rate ?? 1,
 			sampling_rate_stated: metadata.sampling_rate !== undefined,
-			unit: metadata.unit,
+			unit: metadata.attribute_type === undefined ? metadata.unit : metadata.unit || undefined,
 			display_name: metadata.display_name ?? name,
 			provenance: metadata.provenance,
 		},

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { findAttributeType } from "../catalogue/catalogue.ts";
+import { isAttributeId } from "../ids.ts";
 import { parseSelector } from "../json-path.ts";
 import { LIMITS } from "../limits.ts";
 
@@ -103,6 +104,11 @@ const sensorSchema = z.strictObject({
 
 const columnSchema = z.strictObject({
 	name: z.string().min(1).max(LIMITS.nameLength).optional(),
+	signal: z
+		.string()
+		.refine(isAttributeId, "expected an attribute ID")
+		.optional()
+		.describe("In messages, the ID of the signal that the field feeds, if it is not the field's name."),
 	type: code.refine(isType, "expected an attribute type").optional(),
 	unit: z
 		.string()

@@ -1,4 +1,5 @@
-import { UNITS } from "./unit-table.ts";
+import { BoundedMap } from "../bounded-map.ts";
+import { plainUnit, UNITS, type Unit } from "./unit-table.ts";
 
 /** Linear conversion between two units: value × `scale` + `offset`. */
 export interface UnitRelation {
@@ -11,18 +12,47 @@ const DIGITS = 12;
 
 const SAME: UnitRelation = { scale: 1, offset: 0 };
 
-/** Units that are not in the table, and are converted by their SI prefix alone. Case matters: mW is not MW. */
-const PREFIXED = /^([nµumkMG]?)(W|Wh|VA|var|A|Ah|J|Ω|N|L|lx)$/;
-const PREFIXES: Readonly<Record<string, number>> = {
-	n: 1e-9,
-	µ: 1e-6,
-	u: 1e-6,
-	m: 1e-3,
-	"": 1,
-	k: 1e3,
-	M: 1e6,
-	G: 1e9,
-};
+/** A unit with a decimal factor, such as `0.1°C` or `1/10 mm`. */
+const SCALED = /^(?:(0\.0*1|10+)|1\/(10+)) ?([^\d\s].*)$/;
+
+/** Length above which a text is no unit. */
+const MAX_LENGTH = 64;
+
+const PARSED = new BoundedMap<string, readonly Unit[]>(2_000);
+
+/** Returns the meanings of a unit's text. An unknown unit has none. */
+function meaningsOf(text: string): readonly Unit[] {
+	if (text.length > MAX_LENGTH) return [];
+	let units = PARSED.get(text);
+	if (units === undefined) {
+		const plain = plainUnit(text);
+		units = listed(plain) ?? multiple(plain) ?? quotient(plain);
+		PARSED.set(text, units);
+	}
+	return units;
+}
+
+const listed = (text: string): Unit[] | undefined =>
+	UNITS.bySpelling.get(text) ?? UNITS.byWord.get(text.toLowerCase());
+
+function multiple(text: string): Unit[] | undefined {
+	const [, multiplier = 1, divisor = 1, base = ""] = SCALED.exec(text) ?? [];
+	const factor = Number(multiplier) / Number(divisor);
+	return listed(base)?.map((unit) => ({ ...unit, symbol: text, scale: unit.scale * factor }));
+}
+
+function quotient(text: string): Unit[] {
+	const [above, below, further] = text.split(/ ?\/ ?| per /).map((part) => listed(part) ?? []);
+	if (above === undefined || below === undefined || further !== undefined) return [];
+	return above.flatMap((a) =>
+		below.map((b) => ({
+			symbol: `${a.symbol}/${b.symbol}`,
+			quantity: `${a.quantity}/${b.quantity}`,
+			scale: a.scale / b.scale,
+			offset: 0,
+		})),
+	);
+}
 
 /**
  * Returns the conversion from `from` to `to`, accepting any known spelling of the units.
@@ -30,24 +60,22 @@ const PREFIXES: Readonly<Record<string, number>> = {
  * Returns `"different"` if they measure different quantities (°C and hPa), and undefined if either unit is unknown.
  */
 export function relateUnits(from: string, to: string): UnitRelation | "different" | undefined {
-	const [, fromPrefix, fromBase] = PREFIXED.exec(from.trim().replace("μ", "µ")) ?? [];
-	const [, toPrefix, toBase] = PREFIXED.exec(to.trim().replace("μ", "µ")) ?? [];
-	if (fromBase !== undefined && fromBase === toBase)
-		return { scale: PREFIXES[fromPrefix!]! / PREFIXES[toPrefix!]!, offset: 0 };
-	const [source, target] = [spelling(from), spelling(to)];
-	if (source === target) return SAME;
-	let knowsSource = fromBase !== undefined;
-	let knowsTarget = toBase !== undefined;
-	for (const units of UNITS) {
-		const [a, b] = [units.get(source), units.get(target)];
-		if (a !== undefined && b !== undefined) {
-			return a === b ? SAME : { scale: a.scale / b.scale, offset: (a.offset - b.offset) / b.scale };
-		}
-		knowsSource ||= a !== undefined;
-		knowsTarget ||= b !== undefined;
+	if (from === to) return SAME;
+	const [sources, targets] = [meaningsOf(from), meaningsOf(to)];
+	for (const a of sources) {
+		const b = targets.find(({ quantity }) => quantity === a.quantity);
+		if (b === undefined) continue;
+		const scale = a.scale / b.scale;
+		// The scales of quotients such as mg/L and g/m³ can differ by rounding alone.
+		const isSame = Math.abs(scale - 1) < 1e-14 && a.offset === b.offset;
+		return isSame ? SAME : { scale, offset: (a.offset - b.offset) / b.scale };
 	}
-	return knowsSource && knowsTarget ? "different" : undefined;
+	if (sources.length > 0 && targets.length > 0) return "different";
+	return plainUnit(from) === plainUnit(to) ? SAME : undefined;
 }
+
+/** Returns whether two texts denote the same unit. */
+export const isSameUnit = (a: string, b: string): boolean => relateUnits(a, b) === SAME;
 
 /** Applies a relation that {@link relateUnits} found. */
 export function applyRelation({ offset, scale }: UnitRelation, value: number): number {
@@ -55,12 +83,7 @@ export function applyRelation({ offset, scale }: UnitRelation, value: number): n
 	return Number.isFinite(value) ? Number((value * scale + offset).toPrecision(DIGITS)) : value;
 }
 
-/**
- * Converts a value between units, e.g. `convertUnit(75, "F", "°C")`. Returns undefined if they are not convertible.
- *
- * Supports temperatures, pressures, voltages, accelerations, speeds, times, angles, lengths, masses, ratios, rates,
- * conductances and magnetic fields.
- */
+/** Converts a value between units, e.g. `convertUnit(75, "F", "°C")`. Returns undefined if they are not convertible. */
 export function convertUnit(value: number, from: string, to: string): number | undefined {
 	const relation = relateUnits(from, to);
 	return typeof relation === "object" ? applyRelation(relation, value) : undefined;
@@ -68,23 +91,10 @@ export function convertUnit(value: number, from: string, to: string): number | u
 
 /** Returns a unit's display symbol, e.g. `°F` for `fahrenheit`, or the input if the unit is unknown. */
 export function unitSymbol(text: string): string {
-	const name = spelling(text);
-	for (const units of UNITS) {
-		const unit = units.get(name);
-		if (unit !== undefined) return unit.symbol;
-	}
-	return text;
+	return meaningsOf(text)[0]?.symbol ?? text;
 }
 
-/** Returns whether the string is a known unit. */
+/** Returns whether the string is a known unit, or a quotient of two. */
 export function isUnit(text: string): boolean {
-	const name = spelling(text);
-	return UNITS.some((units) => units.has(name));
-}
-
-/** Returns the unit table's spelling. Case is ignored only if there is no exact match (µS is not µs). */
-function spelling(text: string): string {
-	// The micro sign can also be typed as the Greek letter mu.
-	const name = text.trim().replace("μ", "µ");
-	return UNITS.some((units) => units.has(name)) ? name : name.toLowerCase();
+	return meaningsOf(text).length > 0;
 }

@@ -2,7 +2,6 @@ import {
 	check,
 	type Device,
 	MAX_IMPORTED_SIGNALS,
-	noteAssumedUnit,
 	RateMeter,
 	Reading,
 	type ReadNote,
@@ -13,7 +12,7 @@ import {
 	type SignalCorrection,
 	storedForm,
 } from "@sensocto/formats";
-import { LIMITS, payloadProblem, phrase, SensoctoError } from "@sensocto/protocol";
+import { LIMITS, nameWithUnit, payloadProblem, phrase, SensoctoError } from "@sensocto/protocol";
 import { HISTORY } from "../../storage/history/history-limits.ts";
 import { type ImportedSignal, importedSignal } from "./imported-signal.ts";
 import type { BatchedSeries } from "./sample-batches.ts";
@@ -197,10 +196,17 @@ export class ImportRun {
 		const target = this.#target.get(attributeId);
 		const continuation =
 			target && continuationOf(block, correction, { ...target, id: attributeId }, this.reading);
+		if (continuation !== undefined && "otherUnit" in continuation) {
+			const name = nameWithUnit(attributeId, continuation.otherUnit);
+			this.reading.note(
+				"unit_assumed",
+				phrase`${recording.name}: the unit of "${attributeId}" changes. Its values in ${continuation.otherUnit} were stored in "${name}".`,
+			);
+			return this.#newWriter(block, recording, { ...correction, name });
+		}
 		const imported = importedSignal(block.signal, block, correction, continuation);
 		const series = this.#newSeries(imported.described);
-		const { samplingRateHz, unit } = imported.described;
-		noteAssumedUnit(block.signal, unit, this.reading);
+		const { samplingRateHz } = imported.described;
 		const meter =
 			block.signal.rateHz === null && samplingRateHz !== null ? new RateMeter(samplingRateHz) : null;
 		sensor.attributes.set(attributeId, { key: series.key, described: imported.described, meter });

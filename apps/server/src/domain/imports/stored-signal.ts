@@ -5,7 +5,7 @@ import {
 	type SignalCorrection,
 	type StoredColumn,
 } from "@sensocto/formats";
-import { type AttributeType, convertUnit, phrase, typeOfAttribute, unitSymbol } from "@sensocto/protocol";
+import { type AttributeType, applyRelation, decideUnit, phrase, typeOfAttribute } from "@sensocto/protocol";
 
 /** A signal that the target sensor of an import already has. */
 export interface TargetSignal extends StoredColumn {
@@ -23,36 +23,30 @@ export interface Continuation {
 
 /**
  * Decides how a file's signal continues a stored one. The stored type and unit stay, and a unit that the file or the recipe
- * states is converted. Returns undefined if the values are of another kind, or their unit cannot be converted.
+ * states is converted. Values in an `otherUnit` need a further signal. Returns undefined if they are of another kind.
  */
 export function continuationOf(
 	block: SampleBlock,
 	correction: SignalCorrection | undefined,
 	target: TargetSignal & { readonly id: string },
 	reading: Reading,
-): Continuation | undefined {
+): Continuation | { readonly otherUnit: string } | undefined {
 	const { name, unit: inFile } = block.signal;
 	const type = typeOfAttribute({ attribute_id: target.id, attribute_type: target.type });
 	if (!fits(block, type)) return undefined;
 	const stored = { type, unit: target.unit };
 	const stated = correction?.unit ?? inFile;
-	const unit = target.givenUnit ?? target.unit;
-	const isStated = (each: string | null): boolean =>
-		each !== null && unitSymbol(each) === unitSymbol(stated!);
-	if (!stated || isStated(target.unit) || isStated(unit)) return stored;
-	if (unit === null) {
-		reading.note(
-			"unit_assumed",
-			phrase`"${name}" is in ${stated}, but was added to a signal without a unit.`,
-		);
-		return stored;
-	}
-	if (type.shape !== "scalar" || convertUnit(1, stated, unit) === undefined) return undefined;
+	const decision = decideUnit({ stated: target.unit, chosen: target.givenUnit }, stated);
+	if (decision.action === "store") return stored;
+	if (decision.action === "label") return { type, unit: decision.unit };
+	if (decision.action === "separate") return { otherUnit: decision.unit };
+	if (type.shape !== "scalar") return undefined;
+	const unit = target.givenUnit ?? target.unit ?? "";
 	reading.note(
 		"unit_assumed",
-		phrase`"${name}" was converted from ${stated} to ${unit}, the unit of the stored values.`,
+		phrase`"${name}" was converted from ${stated ?? ""} to ${unit}, the unit of the stored values.`,
 	);
-	return { ...stored, convert: (value) => convertUnit(value, stated, unit)! };
+	return { ...stored, convert: (value) => applyRelation(decision.relation, value) };
 }
 
 /** Returns whether a type can store every value of a block. */

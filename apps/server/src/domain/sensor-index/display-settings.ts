@@ -32,6 +32,7 @@ export type DisplaySettingsChange = Partial<AttributeDisplaySettings & { readonl
 interface Named {
 	readonly id: string;
 	given: DisplaySettings | null;
+	readonly sensor: { reloadUnits(): void } | null;
 }
 
 const NOTHING: AttributeDisplaySettings & { isHidden: boolean } = {
@@ -96,6 +97,7 @@ export class DisplaySettingsStore {
 	/** Copies a sensor's display settings to its record. */
 	apply(record: Named): void {
 		record.given = this.#given.get(record.id) ?? null;
+		record.sensor?.reloadUnits();
 	}
 
 	/** Drops the cached settings of a purged sensor. */

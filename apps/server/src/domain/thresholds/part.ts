@@ -79,11 +79,8 @@ export function thresholdsPart(
 	const { ownership, registry } = sensorIndex;
 	const thresholds = new Thresholds(database.ref, clock, log, cluster.peers);
 	const nameOf = (sensorId: string): string => registry.lookup(sensorId)?.name ?? sensorId;
-	const unitOf = ({ attributeId, sensorId }: Threshold): string => {
-		const record = registry.lookup(sensorId);
-		const attribute = record?.store?.get(attributeId);
-		return shownUnit(record, attributeId) ?? attribute?.type.unit ?? "";
-	};
+	const unitOf = ({ attributeId, sensorId }: Threshold): string =>
+		shownUnit(registry.lookup(sensorId), attributeId) ?? "";
 	const attributeOf = (sensorId: string, attributeId: string): AttributeSummary | undefined => {
 		const record = registry.lookup(sensorId);
 		return (

@@ -121,6 +121,7 @@ import { derivedSourcesMigration } from "./migrations/0645-derived-sources.ts";
 import { formulasMigration } from "./migrations/0650-formulas.ts";
 import { upgradeGateOf18Migration } from "./migrations/0700-upgrade-gate.ts";
 import { upgradeReportMigration } from "./migrations/0701-upgrade-report.ts";
+import { statedUnitsMigration } from "./migrations/0710-stated-units.ts";
 import { learnedZonesMigration } from "./migrations/0730-learned-zones.ts";
 import { movedDatesMigration } from "./migrations/0731-moved-dates.ts";
 import { splitEntitiesMigration } from "./migrations/0740-split-entities.ts";
@@ -264,6 +265,7 @@ export const MIGRATIONS: Migrations = {
 	"0650-formulas": { ...formulasMigration, isCompatible: true },
 	"0700-upgrade-gate": { ...upgradeGateOf18Migration, isCompatible: true },
 	"0701-upgrade-report": { ...upgradeReportMigration, isCompatible: true },
+	"0710-stated-units": { ...statedUnitsMigration, isCompatible: true },
 	"0730-learned-zones": { ...learnedZonesMigration, isCompatible: true },
 	"0731-moved-dates": { ...movedDatesMigration, isCompatible: true },
 	"0740-split-entities": { ...splitEntitiesMigration, isCompatible: true },

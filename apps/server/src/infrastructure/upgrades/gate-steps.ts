@@ -1,4 +1,5 @@
 import type { Kysely } from "kysely";
+import { storeCurrentUnits } from "./previous-units.ts";
 
 /**
  * A change of stored data that the previous release would misread. It runs in the transaction that opens the gate.
@@ -11,4 +12,4 @@ import type { Kysely } from "kysely";
 export type GateStep = (db: Kysely<unknown>) => Promise<void>;
 
 /** The steps of this release, in order. */
-export const GATE_STEPS: readonly GateStep[] = [];
+export const GATE_STEPS: readonly GateStep[] = [storeCurrentUnits];

@@ -18,8 +18,8 @@ export type Affected =
  * Adds entries to the upgrade report, in the transaction of a migration or a gate step. Repeated entries, and those for
  * sensors that do not exist, are ignored.
  */
-export async function reportUpgrade(
-	db: Kysely<unknown>,
+export async function reportUpgrade<Schema>(
+	db: Kysely<Schema>,
 	kind: UpgradeChangeKind,
 	affected: readonly Affected[],
 ): Promise<void> {

@@ -11,9 +11,8 @@ export interface UpgradeChange {
 /** The changes by kind. The database stores the kinds, so a released one keeps its name. */
 export const UPGRADE_CHANGES = {
 	moved_dates: {
-		summary:
-			"The dates of these sensors were moved to their arrival, and are now stored as the device sends them.",
-		step: "Set the device's clock, or remove the time from its messages.",
+		summary: phrase`The dates of these sensors were moved to their arrival, and are now stored as the device sends them.`,
+		step: phrase`Set the device's clock, or remove the time from its messages.`,
 	},
 	single_destination: {
 		summary: phrase`An MQTT state topic that fed two sensors now feeds only the older one, and its alarms have moved there.`,
@@ -22,6 +21,18 @@ export const UPGRADE_CHANGES = {
 	single_topic: {
 		summary: phrase`These alarms watch a signal that several MQTT state topics could feed, and that now belongs to the topic in the domain number.`,
 		step: phrase`If a sensor with the same name appears for the domain sensor, create the alarm there.`,
+	},
+	fraction_kept: {
+		summary: phrase`These signals are sent as fractions, such as 0.97 for 97 %, so their recipes now state the unit ratio.`,
+		step: phrase`If the device sends percentages, remove that unit in the sensor's recipe.`,
+	},
+	unit_now_stated: {
+		summary: phrase`These signals had an assumed unit. Their values are now converted from the unit that the device states.`,
+		step: phrase`If the stored values are in another unit than the signal shows, set that unit. Then confirm the alarm limits.`,
+	},
+	battery_not_split: {
+		summary: phrase`The numbers of these batteries are no longer divided into percent and volts by their size.`,
+		step: phrase`Set the unit of the field in the sensor's recipe, and confirm the alarm limits.`,
 	},
 } as const satisfies Record<string, UpgradeChange>;
 

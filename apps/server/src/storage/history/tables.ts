@@ -108,6 +108,8 @@ export interface SensorAttributesTable extends Stamped {
 	derived_from: string | null;
 	/** The device has withdrawn the attribute, so lists omit it. */
 	is_withdrawn: Generated<boolean>;
+	/** Whether its percentages may have been sent as fractions, which its next number will show. */
+	may_be_fraction: Generated<boolean>;
 }
 
 /** Samples of one series; exactly one of `v`, `w`, `j` is set. */

@@ -1,4 +1,3 @@
-import { BYPASSED } from "@sensocto/formats/messages";
 import {
 	type BackpressureConfig,
 	LIMITS,
@@ -112,8 +111,7 @@ export class SensorAdapter implements ChannelSocket {
 		for (const event of events) {
 			await yieldIfBusy();
 			try {
-				if (event.event === BYPASSED) this.#channel!.bypass?.((event.payload as { name: string }).name);
-				else replies.push(this.take(event));
+				replies.push(this.take(event));
 			} catch (error) {
 				refusals.push(error);
 			}

@@ -9,11 +9,14 @@ import {
 	readMeasurementColumns,
 	SensoctoError,
 	sampleTime,
+	typeOfAttribute,
 } from "@sensocto/protocol";
 import { AttributeStore } from "../../domain/samples/attribute-store.ts";
 import type { TimeSource } from "../../domain/samples/times/sample-clock.ts";
+import type { SignalSettings } from "../../domain/sensors/live/frame-reader.ts";
 import { PendingFrame } from "../../domain/sensors/live/pending-frame.ts";
 import { registerAgain } from "../../domain/sensors/live/register-again.ts";
+import { newAttribute, statedUnit } from "../../domain/sensors/live/type-defaults.ts";
 import type { PreviewTimes } from "./preview-times.ts";
 
 /** Computes what a sensor's channel would store, without storing it. */
@@ -22,8 +25,14 @@ export class DryRun {
 	/** The samples by attribute id. */
 	readonly samples = new Map<string, { times: number[]; values: unknown[] }>();
 	readonly #times: Pick<PreviewTimes, "assign">;
+	readonly #settings: SignalSettings;
 
-	constructor(attributes: readonly AttributeSummary[], times: Pick<PreviewTimes, "assign">) {
+	constructor(
+		attributes: readonly AttributeSummary[],
+		times: Pick<PreviewTimes, "assign">,
+		unitsOf: SignalSettings["unitsOf"] = () => ({}),
+	) {
+		this.#settings = { unitsOf, defaultsOf: () => undefined };
 		this.#times = times;
 		this.attributes = new Map(attributes.map((each) => [each.attribute_id, each]));
 	}
@@ -37,12 +46,17 @@ export class DryRun {
 	): SensoctoError | undefined {
 		const update = readAttributeUpdate(event.payload);
 		if ("metadata" in update) {
-			this.#update(registerAgain(update.metadata, this.attributes.get(update.attributeId)).metadata);
+			const before = this.attributes.get(update.attributeId);
+			const { chosen } = this.#settings.unitsOf(update.attributeId);
+			const metadata = before
+				? registerAgain(update.metadata, before, before.last_value !== null, chosen).metadata
+				: newAttribute(update.metadata);
+			this.#update({ ...metadata, unit: statedUnit(metadata, typeOfAttribute(metadata)) });
 			return undefined;
 		}
 		const rounds = (event.payload as JsonRecord).rounds === true;
 		const frame = new PendingFrame(measurementsOf(event, arrived), { count: 1, keepsTexts, rounds });
-		Array.from(frame.read(new AttributeStore(), [...this.attributes.values()]));
+		Array.from(frame.read(new AttributeStore(), [...this.attributes.values()], this.#settings));
 		const isUntimed = event.event === "data" && !("timestamp" in (event.payload as JsonRecord));
 		const placed = this.#times.assign(frame, arrived, isUntimed ? null : source);
 		const byId = Map.groupBy(placed, ({ attributeId }) => attributeId);
@@ -55,7 +69,7 @@ export class DryRun {
 			}
 			this.samples.set(attribute_id, { times, values });
 			const last_value = { payload: values.at(-1), timestamp: times.at(-1) };
-			this.#update({ ...metadata, attribute_type: type.type, unit: metadata.unit ?? type.unit, last_value });
+			this.#update({ ...metadata, attribute_type: type.type, unit: statedUnit(metadata, type), last_value });
 		}
 		const { refusal } = frame;
 		return refusal === null ? undefined : new SensoctoError(refusal.code, refusal.details);

@@ -96,15 +96,11 @@ export class Inbox {
 		const isReplaced = isGuessed && this.#context.mappings.of(owner, topic).length > 0;
 		const mapped = isReplaced ? new Readings(at, known, setupOf, topic) : message;
 		if (this.#map(owner, topic, content, mapped)) message = mapped;
-		if (!isGuessed && message.unitless.size + message.unread.length === 0) return message;
-		const unitless = [...message.unitless].join(", ").slice(0, LIMITS.nameLength).toWellFormed();
-		if (unitless !== "") message.note(`The unit of ${unitless} is unknown, so none was stored.`);
-		// All fields are listed then, so that a mapping can correct them.
-		const fields =
-			unitless || isGuessed
-				? [{ path: undefined, value: parseDocument(content.toString()) }]
-				: message.unread;
-		const entry = { owner, topic, at, problem: null, unitless, is_guessed: message.isGuessed };
+		// All fields of a guessed message are listed, so that a mapping can correct them.
+		const fields = isGuessed
+			? [{ path: undefined, value: parseDocument(content.toString()) }]
+			: message.unread;
+		const entry = { owner, topic, at, problem: null, is_guessed: message.isGuessed };
 		if (fields.length > 0) unrecognised.add(entry, fields);
 		return message;
 	}

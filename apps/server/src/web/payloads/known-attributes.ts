@@ -30,11 +30,13 @@ function attributeOf({ lastSummary, store }: SensorRecord, id: string): KnownAtt
 		return {
 			type,
 			unit: meta.unit,
+			deviceUnit: meta.deviceUnit,
 			last: { payload: payloadAt(live, ring.head - 1), timestamp: ring.lastTime },
 		};
 	}
 	const past = lastSummary?.attributes.find(({ attribute_id }) => attribute_id === id);
 	const last = past?.last_value ?? null;
-	if (live !== undefined) return { type: live.type, unit: live.meta.unit, last };
+	if (live !== undefined)
+		return { type: live.type, unit: live.meta.unit, deviceUnit: live.meta.deviceUnit, last };
 	return past && { type: typeOfAttribute(past), unit: past.unit, last };
 }

@@ -1,9 +1,9 @@
 import type { Readings } from "@sensocto/formats/messages";
 import {
+	addEntityLine,
 	addFields,
 	addPoint,
 	checkLines,
-	EntityLines,
 	Flattener,
 	isEntityLine,
 	MAX_LINE,
@@ -56,7 +56,6 @@ export function readLineProtocol(
 	const timeOf = (timestamp: number | undefined): number | undefined =>
 		timestamp !== undefined && unitMs ? roundedTimestamp(timestamp * unitMs) : timestamp;
 	const compiled = new CompiledLines(bytes, timeOf);
-	const entities = new EntityLines(message, flattener);
 	let cost = 0;
 	/** The end of the last search for a closing quote. Searching no byte twice keeps the work linear. */
 	let searched = 0;
@@ -94,7 +93,7 @@ export function readLineProtocol(
 		const add = sensorId === "" ? addFields : addPoint;
 		const dated = { ...scope, time: timeOf(point.timestamp) };
 		const isEntity = sensorId === "" && isEntityLine(point);
-		const signals = isEntity ? entities.add(point, dated) : add(point, flattener, dated);
+		const signals = isEntity ? addEntityLine(point, flattener, dated) : add(point, flattener, dated);
 		if (point.fields.every(([, value]) => typeof value !== "string")) compiled.add(line, sensor, signals);
 	}
 }

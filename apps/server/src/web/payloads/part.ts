@@ -16,6 +16,7 @@ import { knownAttributes } from "./known-attributes.ts";
 import { LearnedZones } from "./learned-zones.ts";
 import { Mappings } from "./mappings.ts";
 import { MessageReader } from "./message-reader.ts";
+import { OpenFractions } from "./open-fractions.ts";
 import { RecentMessages } from "./recent-messages.ts";
 import { Recipes } from "./recipes.ts";
 import { senderRecipes } from "./sender-recipes.ts";
@@ -49,6 +50,8 @@ export function payloadsPart(
 	const recipes = new Recipes(database.ref, database.gate, log, (id) => !ownership.resource(id).isNew);
 	const zones = new LearnedZones(database.ref, log, (id) => !ownership.resource(id).isNew);
 	const offsetOf = timeZones(() => clock.now(), zones);
+	const fractions = new OpenFractions({ database: database.ref, recipes, retries });
+	sensors.recipes.unitsOf = (record, attributeId) => fractions.unitsOf(record, attributeId);
 	const recent = new RecentMessages();
 	const shared = { given, ownership, recent, recipes, registry, idResolver };
 	const reader = new MessageReader({
@@ -87,12 +90,13 @@ export function payloadsPart(
 	ownership.onPurged((sensorId) => {
 		recipes.forget(sensorId);
 		zones.forget(sensorId);
+		fractions.forget(sensorId);
 		recent.erase(sensorId);
 		void retries.run(`reload the device formats of sensor ${sensorId}`, () => reloadAfterPurge(sensorId));
 	});
 	const pendingWrites = [recipes.unsaved, zones.unsaved, announcementStore.unsaved];
 	const start = async (scope: Scope): Promise<void> => {
-		await Promise.all([mappings.load(), recipes.load(), zones.load(), load()]);
+		await Promise.all([mappings.load(), recipes.load(), zones.load(), fractions.load(), load()]);
 		for (const writes of pendingWrites) writes.start(scope);
 		scope.every(EXPIRE_MS, () => {
 			unrecognised.expire(clock.now());
@@ -114,6 +118,7 @@ export function payloadsPart(
 				announcements: load,
 				sensor_recipes: async (ids) => {
 					await Promise.all([recipes.load(ids), zones.load(ids)]);
+					for (const id of ids) registry.lookup(id)?.sensor?.reloadUnits();
 				},
 			},
 			resources: {

@@ -39,7 +39,7 @@ export class MisfitList extends BoundedMap<string, SensorRecipe["misfits"][numbe
 		super(RECENT_LIMITS.misfits);
 	}
 
-	add({ field, isDropped, problem, unit }: Misfit, at: number): void {
+	add({ field, isDropped, problem }: Misfit, at: number): void {
 		const isError = problem instanceof SensoctoError;
 		const key = `${field} ${isError ? problem.code : problem.pattern}`;
 		const text = isError ? { message: problem.message } : { message: phraseText(problem), phrase: problem };
@@ -50,7 +50,6 @@ export class MisfitList extends BoundedMap<string, SensorRecipe["misfits"][numbe
 			count,
 			last_at: new Date(at).toISOString(),
 			...(isDropped && { is_dropped: true }),
-			...(unit && { unit }),
 		};
 		// The copy does not retain the message from which its texts were cut.
 		this.set(key, structuredClone(entry));

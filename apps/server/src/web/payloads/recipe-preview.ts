@@ -16,6 +16,7 @@ import type { ReadMessage } from "./message-reader.ts";
 import { parseText } from "./parse-text.ts";
 import { PreviewTimes } from "./preview-times.ts";
 import { MisfitList, payloadOf, type RawMessage, type RecentInput } from "./recent-messages.ts";
+import { unitInRecipe } from "./recipe-units.ts";
 import { unpack } from "./unpack.ts";
 
 const SAMPLE = { elements: 64, members: 256 };
@@ -86,7 +87,11 @@ export async function previewRecipe(
 	sensor: PreviewedSensor,
 ): Promise<RecipePreview> {
 	const times = new PreviewTimes(sensor.clockOffsetMs);
-	const runs = new Map([[sentId, new DryRun(sensor.attributes, times)]]);
+	const unitsOf = (id: string) => ({
+		chosen: sensor.given.get(id)?.unit,
+		inRecipe: unitInRecipe(sensor.recipe, id),
+	});
+	const runs = new Map([[sentId, new DryRun(sensor.attributes, times, unitsOf)]]);
 	const fields = new Map(
 		Object.keys(sensor.recipe.columns ?? {}).map((field) => [readAttributeName(field)?.id, field]),
 	);

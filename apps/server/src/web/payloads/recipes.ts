@@ -6,16 +6,14 @@ import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { UpgradeGate } from "../../infrastructure/database/upgrade-gate.ts";
 import { PendingWrites, type Unstored } from "../../infrastructure/pending-writes.ts";
 import { fromPreviousRecipe, toPreviousRecipe } from "../../infrastructure/upgrades/previous-recipes.ts";
+import { fromPreviousUnits, toPreviousUnits } from "../../infrastructure/upgrades/previous-units.ts";
 
-/** Returns a recipe with the columns of `addition` that it lacks. Only its `assumed_units` can be overwritten. */
+/** Returns a recipe with the columns of `addition` that it lacks. */
 export function extended(recipe: StoredRecipe | undefined, addition: StoredRecipe): StoredRecipe {
 	const columns = new Map(Object.entries(recipe?.columns ?? {}));
 	for (const [field, column] of Object.entries(addition.columns ?? {}))
 		if (!columns.has(field) && columns.size < RECIPE_LIMITS.columns) columns.set(field, column);
-	const units = addition.assumed_units && {
-		assumed_units: { ...recipe?.assumed_units, ...addition.assumed_units },
-	};
-	return { ...(recipe ?? addition), ...units, columns: Object.fromEntries(columns) };
+	return { ...(recipe ?? addition), columns: Object.fromEntries(columns) };
 }
 
 /**
@@ -57,11 +55,12 @@ export class Recipes {
 
 	/** Replaces a sensor's recipe. */
 	async replace(sensorId: string, recipe: StoredRecipe): Promise<void> {
-		const row = toPreviousRecipe(recipe, this.#gate.isOpen);
+		const { isOpen } = this.#gate;
+		const row = toPreviousRecipe(isOpen ? recipe : toPreviousUnits(recipe), isOpen);
 		await sql`insert into sensor_recipes values (${sensorId}, ${JSON.stringify(row)})
 			on conflict (sensor_id) do update set recipe = excluded.recipe`.execute(this.#kysely);
 		this.unsaved.delete(sensorId);
-		this.#bySensor.set(sensorId, fromPreviousRecipe(row));
+		this.#bySensor.set(sensorId, fromPreviousUnits(fromPreviousRecipe(row)));
 	}
 
 	/** Drops the recipe of a sensor that no longer exists. Erasure deletes its row. */
@@ -79,7 +78,7 @@ export class Recipes {
 		).execute();
 		for (const id of sensorIds ?? []) if (!this.unsaved.has(id)) this.#bySensor.delete(id);
 		for (const { recipe: row, sensor_id } of rows) {
-			const recipe = fromPreviousRecipe(row);
+			const recipe = fromPreviousUnits(fromPreviousRecipe(row));
 			const unsaved = this.unsaved.get(sensor_id);
 			this.#bySensor.set(sensor_id, unsaved === undefined ? recipe : extended(recipe, unsaved));
 		}
@@ -95,9 +94,7 @@ export class Recipes {
 			where exists (select from sensors where external_id = key)
 			on conflict (sensor_id) do update set recipe = jsonb_set(
 				stored.recipe, '{columns}', (excluded.recipe -> 'columns') || coalesce(stored.recipe -> 'columns', '{}')
-			) || case when excluded.recipe -> 'assumed_units' is null then '{}' else jsonb_build_object(
-				'assumed_units', coalesce(stored.recipe -> 'assumed_units', '{}') || (excluded.recipe -> 'assumed_units')
-			) end
+			)
 			returning sensor_id`.execute(this.#kysely);
 		const stored = new Set(rows.map(({ sensor_id }) => sensor_id));
 		return { postponed: [...batch.keys()].filter((id) => !stored.has(id)) };

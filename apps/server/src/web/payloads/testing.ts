@@ -1,4 +1,4 @@
-import { type KnownAttributes, Readings, readDate } from "@sensocto/formats/messages";
+import { isNumeric, type KnownAttributes, Readings, readDate } from "@sensocto/formats/messages";
 import { readAttributeName, typeOfAttribute } from "@sensocto/protocol";
 
 /** The arrival time of messages in tests, in ms. */
@@ -19,9 +19,11 @@ export function emptyMessage(
 
 /** Lists a message's values as `sensor signal=value unit @seconds`, with dates relative to {@link NOW}. */
 export function listValues({ sensors }: Readings): string[] {
-	return sensors.flatMap(({ id, readings }) =>
+	return sensors.flatMap(({ columns, id, readings }) =>
 		readings.map(({ name, time, value }) => {
-			const text = JSON.stringify(value)?.replace(/^\{"value":([^,]*),"unit":"(.*)"\}$/, "$1 $2");
+			const unit = columns.declared(name)?.unit;
+			const labelled = unit && (value === null || isNumeric(value)) ? { value, unit } : value;
+			const text = JSON.stringify(labelled)?.replace(/^\{"value":([^,]*),"unit":"(.*)"\}$/, "$1 $2");
 			const date = readDate(time, NOW);
 			const at =
 				time === undefined ? "" : date === undefined ? ` @uptime ${time}` : ` @${(date - NOW) / 1_000}`;

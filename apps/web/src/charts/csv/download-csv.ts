@@ -43,7 +43,7 @@ export async function downloadCsv(
 			...range,
 			sensorName: sensor.sensor_name,
 			attributeType: type.type,
-			unit: attribute.unit ?? type.unit,
+			unit: attribute.unit,
 			fieldUnits: type.fields.map((field) => field.unit ?? ""),
 			provenance: attribute.derived_from
 				? /* @wc-ignore */ `derived from ${attribute.derived_from}`

@@ -1,7 +1,9 @@
 import {
 	type AttributeSummary,
 	type AttributeType,
+	convertUnit,
 	isDescription,
+	isRecord,
 	type SensorSummary,
 	typeOfAttribute,
 } from "@sensocto/protocol";
@@ -96,13 +98,12 @@ export function heartRates(sensors: readonly SensorSummary[]): Source[] {
 		.sort((a, b) => rank(a) - rank(b));
 }
 
-/** Returns the battery level in percent, or undefined if the sensor reports none. */
+/** Returns the battery level in percent, or undefined if the sensor reports none, or its unit is unknown. */
 export function batteryLevel(sensor: SensorSummary): number | undefined {
 	const battery = sensor.attributes.find((attribute) => catalogued(attribute).type === "battery");
 	const payload = battery?.last_value?.payload;
-	if (typeof payload === "number") return payload;
-	if (payload === null || typeof payload !== "object" || Array.isArray(payload)) return undefined;
-	return typeof payload.level === "number" ? payload.level : undefined;
+	const level = isRecord(payload) ? payload.level : payload;
+	return typeof level === "number" ? convertUnit(level, battery?.unit ?? "", "%") : undefined;
 }
 
 /** Returns the catalogue entry of an attribute. */

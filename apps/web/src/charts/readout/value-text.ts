@@ -1,4 +1,4 @@
-import type { AttributeType, JsonValue } from "@sensocto/protocol";
+import { type AttributeType, type JsonValue, relateUnits } from "@sensocto/protocol";
 import { numberText } from "../../text/number-text.ts";
 import { toShown } from "../../text/shown-unit.ts";
 import { word } from "../../text/word.ts";
@@ -53,6 +53,14 @@ function stem(name: string): string {
 /** Labels for boolean states. */
 const STATE_LABELS: Readonly<Record<string, string>> = { true: "yes", false: "no" };
 
+/** Whether a type's decimals suit a unit: 0.8 s needs more of them than 800 ms, and so may a number without a unit. */
+function hasOwnDigits(type: AttributeType, index: number, unit: string): boolean {
+	if (GENERIC_NUMBER_TYPES.includes(type.type)) return false;
+	if (type.unit === null || type.fields[index]?.unit !== undefined) return true;
+	const relation = relateUnits(unit, type.unit);
+	return typeof relation === "object" && relation.scale < 10;
+}
+
 /** Formats one field in the user's display unit. `unit` is the attribute's unit, used if the field declares none. */
 export function fieldText(type: AttributeType, index: number, value: number, unit: string | null): ValueText {
 	const field = type.fields[index];
@@ -63,9 +71,9 @@ export function fieldText(type: AttributeType, index: number, value: number, uni
 	}
 	const shown = fieldUnit(type, index, unit);
 	const number = toShown(shown, value);
-	const digits = GENERIC_NUMBER_TYPES.includes(type.type)
-		? fittingDigits(number)
-		: (field?.digits ?? type.digits);
+	const digits = hasOwnDigits(type, index, shown.unit)
+		? (field?.digits ?? type.digits)
+		: fittingDigits(number);
 	return { text: numberText(number, digits), unit: shown.unit };
 }
 

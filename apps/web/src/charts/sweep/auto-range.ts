@@ -68,6 +68,6 @@ export function defaultMinSpan(
 	type: Pick<AttributeType, "digits" | "display" | "unit">,
 	unit: string | null,
 ): number {
-	const display = rangeIn(type, "display", unit);
+	const display = unit === null && type.unit !== null ? undefined : rangeIn(type, "display", unit);
 	return display === undefined ? 10 ** (1 - type.digits) : (display[1] - display[0]) * 0.1;
 }

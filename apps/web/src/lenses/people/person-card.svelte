@@ -51,7 +51,7 @@ const movement = $derived.by(() => {
 	if (buffer === undefined || (state !== "live" && state !== "late")) return undefined;
 	return movementAt(buffer, viewClock.end() - buffer.offsetMs);
 });
-const charge = $derived(Number(battery.facts?.value.text));
+const charge = $derived(battery.facts?.value.unit === "%" ? Number(battery.facts.value.text) : Number.NaN);
 const isLow = $derived(charge <= LOW_BATTERY);
 </script>
 
@@ -131,7 +131,7 @@ const isLow = $derived(charge <= LOW_BATTERY);
 			<span class="name ml-auto" class:low={isLow} data-measure="battery">
 				<Battery size={15} aria-hidden="true" /><span class="hint">Battery</span>
 				{battery.facts?.value.text}
-				%
+				{battery.facts?.value.unit}
 			</span>
 		{/if}
 	</footer>

@@ -79,11 +79,8 @@ const remove = (id: string) => attempt.run(() => messageApi.unmap(id).then(chang
 				{/if}
 				{#if message.is_guessed}
 					<p>Stored in a sensor that is named after the topic. A mapping replaces this guess.</p>
-				{:else if !message.unitless && message.fields.length > 0}
+				{:else if message.fields.length > 0}
 					<p>These fields were not stored.</p>
-				{/if}
-				{#if message.unitless}
-					<p>Stored without a unit, because the device states none: <code>{message.unitless}</code></p>
 				{/if}
 				<ul>
 					{#each message.fields as { path, sample }, index (index)}

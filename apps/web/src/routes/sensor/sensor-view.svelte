@@ -23,6 +23,7 @@ import AttributeForm from "./edit/attribute-form.svelte";
 import RecipeWarnings from "./edit/recipe-warnings.svelte";
 import { requestPermissions } from "./edit/sensor-permissions.ts";
 import SensorSettings from "./edit/sensor-settings.svelte";
+import UnitChoices from "./edit/unit-choices.svelte";
 import FormulaNote from "./formula-note.svelte";
 import SensorLinks from "./links/sensor-links.svelte";
 import MissingSensor from "./missing-sensor.svelte";
@@ -114,6 +115,9 @@ $effect(() => (isEmpty ? dwell(id) : undefined));
 				{/if}
 				<SharedHistoryNote {permissions} />
 				<DeviceNotes {sensor} />
+				{#if formulaId === undefined}
+					<UnitChoices {sensor} {permissions} />
+				{/if}
 				<RecipeWarnings {id} {permissions} />
 			</div>
 		{/if}

@@ -27,7 +27,6 @@ export const unrecognisedMessageSchema = z.object({
 	fields: z
 		.array(z.object({ path: pathSchema, sample: z.string() }))
 		.describe("The fields that were not stored, without secrets."),
-	unitless: z.string().optional().describe("Names of new signals whose unit is unknown."),
 	is_guessed: z
 		.boolean()
 		.optional()
@@ -67,10 +66,6 @@ const misfitSchema = z.object({
 		.boolean()
 		.optional()
 		.describe("Whether the field is not stored. Skipping it in the recipe ends the report."),
-	unit: z
-		.string()
-		.optional()
-		.describe("The unit that the field probably has. Setting it in the recipe ends the report."),
 	count: z.int().describe("Number of messages with this problem."),
 	last_at: z.iso.datetime(),
 });

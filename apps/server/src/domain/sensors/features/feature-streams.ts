@@ -56,8 +56,9 @@ export function valueStream(sensorId: string, attribute: Attribute): NoveltyStre
 }
 
 /** Returns an attribute's plausible range in its own unit, or null if it has none. */
-function plausibleIn({ meta, type }: Attribute): Range | null {
-	return readingOf(type) === "magnitude" ? null : (rangeIn(type, "plausible", meta.unit) ?? null);
+function plausibleIn({ type, unit }: Attribute): Range | null {
+	const isUnitUnknown = unit === null && type.unit !== null;
+	return readingOf(type) === "magnitude" || isUnitUnknown ? null : (rangeIn(type, "plausible", unit) ?? null);
 }
 
 /** The per-second feature streams of a fast signal: strength, activity and peak. */

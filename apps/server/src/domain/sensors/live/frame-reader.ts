@@ -3,14 +3,15 @@ import {
 	type AttributeSummary,
 	type AttributeType,
 	attributeType,
-	convertUnit,
 	describeExpected,
 	describeReceived,
+	fitUnit,
 	inferredAttribute,
 	isShortElectrode,
 	LIMITS,
 	type Measurement,
 	NUMERIC,
+	nameWithUnit,
 	OTHER_NUMBER,
 	type RefusedValue,
 	readAttributeName,
@@ -20,15 +21,14 @@ import {
 	typeOfAttribute,
 	unfold,
 	unitByValue,
-	unitSymbol,
 	type ValueReader,
 	valueReader,
 } from "@sensocto/protocol";
 import { countWellFormed, ILL_FORMED } from "../../../infrastructure/database/storable-json.ts";
-import type { Attribute, Sample, SentSample } from "../../samples/attribute.ts";
+import type { Attribute, Sample, SentSample, UnitSettings } from "../../samples/attribute.ts";
 import type { AttributeStore } from "../../samples/attribute-store.ts";
 import { registered, registeredLive } from "./register-again.ts";
-import { type DefaultsOf, withDefaults } from "./type-defaults.ts";
+import { type DefaultsOf, newAttribute, statedUnit } from "./type-defaults.ts";
 
 /** One measurement, ready to be stored. */
 export interface ReadSample extends SentSample {
@@ -44,9 +44,17 @@ export interface ReadSample extends SentSample {
 export interface Registration {
 	readonly metadata: AttributeMetadata;
 	readonly type: AttributeType;
-	/** The attribute's value parser, including the state that it has derived from the first values. */
-	readonly reader: ValueReader;
+	/** The unit that the device has declared for values without one. */
+	readonly deviceUnit: string | undefined;
 }
+
+/** The settings of a sensor that affect how its values are read. */
+export interface SignalSettings {
+	readonly defaultsOf: DefaultsOf;
+	unitsOf(attributeId: string): UnitSettings;
+}
+
+const NO_SETTINGS: SignalSettings = { defaultsOf: () => undefined, unitsOf: () => ({}) };
 
 /** The attributes that a sensor was known to have before its processes started. */
 export type PastAttributes = readonly AttributeSummary[];
@@ -57,7 +65,6 @@ interface Target {
 	/** Null for a new attribute. */
 	readonly attribute: Attribute | null;
 	type: AttributeType;
-	unit: string | null;
 	reader: ValueReader;
 	/**
 	 * Number of values in this frame that are not unknown. Starts at {@link SETTLED} if the attribute is not in memory
@@ -82,6 +89,8 @@ interface ReceivedValue {
 	/** Whether it is one of several values in the same payload. */
 	readonly isPart?: boolean;
 	readonly stepMs?: number | undefined;
+	/** The unit that it states, or else the list or chunk around it. */
+	readonly unit: string | undefined;
 }
 
 /** Number of samples that are read or stored in one step. */
@@ -104,14 +113,17 @@ const SETTLED = 2;
  * 2. A numeric attribute with fewer than {@link SETTLED} values becomes structured when objects or arrays arrive.
  * 3. Neither a gap nor a restart makes an attribute that has had values accept another type.
  * 4. No input is dropped silently: it becomes a sample or a separate attribute, or is reported as rejected.
+ * 5. `decideUnit` decides whether a value is converted, labels its attribute, or goes to a further attribute.
  */
 export class FrameReader {
 	readonly samples: ReadSample[] = [];
 	readonly refused: RefusedValue[] = [];
+	/** The attributes whose last value went to a further attribute because of its unit, each with the ID of that one. */
+	readonly separated = new Map<string, string>();
 	readonly #store: AttributeStore;
 	readonly #past: PastAttributes;
 	readonly #measurements: readonly Measurement[];
-	readonly #defaultsOf: DefaultsOf;
+	readonly #settings: SignalSettings;
 	readonly #keepsTexts: boolean;
 	readonly #interrupted: ReadonlySet<string> | undefined;
 	readonly #targets = new Map<string, Target>();
@@ -122,13 +134,13 @@ export class FrameReader {
 		store: AttributeStore,
 		past: PastAttributes,
 		measurements: readonly Measurement[],
-		defaultsOf: DefaultsOf = () => undefined,
+		settings = NO_SETTINGS,
 		keepsTexts = false,
 		interrupted?: ReadonlySet<string>,
 	) {
 		this.#interrupted = interrupted;
 		this.#keepsTexts = keepsTexts;
-		this.#defaultsOf = defaultsOf;
+		this.#settings = settings;
 		this.#store = store;
 		this.#past = past;
 		this.#measurements = measurements;
@@ -146,7 +158,9 @@ export class FrameReader {
 	/** Attributes to be registered first. */
 	get registrations(): Registration[] {
 		return Array.from(this.#targets.values()).flatMap(({ attribute, metadata, reader, samples, type }) =>
-			metadata === null || (attribute === null && samples === 0) ? [] : [{ metadata, type, reader }],
+			metadata === null || (attribute === null && samples === 0)
+				? []
+				: [{ metadata, type, deviceUnit: reader.units.declared }],
 		);
 	}
 
@@ -158,30 +172,40 @@ export class FrameReader {
 		return count;
 	}
 
-	#take(measurement: Measurement, index: number): void {
+	#take(measurement: Measurement, index: number, outerUnit?: string): void {
 		const { attribute_id: id, event, payload, timestamp: time } = measurement;
 		const target = this.#targets.get(id) ?? this.#createTarget(measurement);
-		if (typeof payload === "number" && target.type.shape === "scalar") {
+		const isPlain = typeof payload === "number" && outerUnit === undefined;
+		if (isPlain && target.type.shape === "scalar" && target.reader.takesNumbers) {
 			target.values++;
 			this.#push(target, { attributeId: id, time, sample: target.reader.number(payload), gapMs: NO_NEXT });
 			return;
 		}
+		const unit = unitByValue(payload) ?? outerUnit;
 		const parts = unfold(target.type, payload);
-		if (parts === undefined) return this.#value(target, { payload, time, index, event });
+		if (parts === undefined) return this.#value(target, { payload, time, index, event, unit });
 		const isPart = parts.values.length > 1;
 		const stepMs = parts.rateHz === undefined ? undefined : 1_000 / parts.rateHz;
 		for (const [position, value] of parts.values.entries()) {
 			const step = position === 0 ? undefined : stepMs;
-			this.#value(target, { payload: value ?? null, time, index, event, isPart, stepMs: step });
+			this.#value(target, {
+				payload: value ?? null,
+				time,
+				index,
+				event,
+				isPart,
+				stepMs: step,
+				unit: unitByValue(value) ?? unit,
+			});
 		}
 		for (const [name, lead] of parts.leads)
-			this.#takeExtra(target, name, lead, measurement, index, target.type);
+			this.#takeExtra(target, name, lead, measurement, index, { type: target.type, unit });
 		for (const [key, other] of parts.others) this.#takeExtra(target, key, other, measurement, index);
 	}
 
 	/**
 	 * Reads an extra field of a payload as a separate attribute, unless the sensor has reached its attribute limit. An
-	 * additional lead (channel) of a waveform gets the waveform's type.
+	 * additional lead (channel) of a waveform gets the waveform's type and unit.
 	 */
 	#takeExtra(
 		from: Target,
@@ -189,42 +213,39 @@ export class FrameReader {
 		payload: unknown,
 		measurement: Measurement,
 		index: number,
-		like?: AttributeType,
+		lead?: { type: AttributeType; unit: string | undefined },
 	): void {
 		const id = readAttributeName(`${from.id}_${key}`)!.id;
 		const { timestamp } = measurement;
-		if (!this.#targets.has(id) && this.#store.get(id) === undefined) {
-			if (this.#store.size + this.fresh >= LIMITS.attributesPerSensor) return;
-			const promised = like ?? attributeType(key, payload);
-			const declared = {
-				...inferredAttribute(id, payload),
-				attribute_type: typeByValue(promised, payload).type,
-			};
-			const unit = like === undefined ? declared.unit : (from.unit ?? undefined);
-			this.#add(
-				id,
-				withDefaults(unit === undefined ? declared : { ...declared, unit }, this.#defaultsOf(id)),
-			);
-		}
-		this.#take({ attribute_id: id, payload, timestamp }, index);
+		if (this.#isFull(id)) return;
+		const promised = lead?.type ?? attributeType(key, payload);
+		const { chosen, declared, stated } = from.reader.units;
+		this.#targetOf(id, () => ({
+			...inferredAttribute(id, payload),
+			attribute_type: typeByValue(promised, payload).type,
+			...(lead && { unit: lead.unit ?? declared ?? (chosen || stated) ?? undefined }),
+		}));
+		this.#take({ attribute_id: id, payload, timestamp }, index, lead?.unit);
 	}
 
 	#value(target: Target, given: ReceivedValue): void {
-		const { event, index, isPart, payload, stepMs, time } = given;
-		if (target.unit === null && target.type.shape === "scalar") this.#adoptUnit(target, payload);
-		else if (target.values === 0 && target.type.unit === null) this.#replaceDefaultUnit(target, payload);
-		let sample = target.reader.sample(payload, event);
+		const { event, index, isPart, payload, stepMs, time, unit } = given;
+		const decision = target.reader.decide(unit);
+		if (decision.action === "label") this.#label(target, decision.unit);
+		else if (decision.action === "separate") {
+			if (this.#hasValues(target)) return this.#separate(target, decision.unit, given);
+			this.#label(target, decision.unit);
+		}
+		let sample = target.reader.sample(payload, event, unit);
 		if (sample === undefined && this.#changeType(target, payload))
-			sample = target.reader.sample(payload, event);
+			sample = target.reader.sample(payload, event, unit);
 		if (sample === undefined && this.#takeText(target, given)) sample = target.reader.unknown();
 		const members = target.type.shape === "structured" ? countWellFormed(sample) : 0;
 		const isIllFormed = members === undefined;
 		const extraWork = Math.floor((members ?? 0) / MEMBERS_PER_SAMPLE);
 		this.#extraWork += extraWork;
 		if (sample === undefined || isIllFormed) {
-			const expected = describeExpected(target.type, target.unit);
-			const received = isIllFormed ? ILL_FORMED : describeReceived(payload);
-			this.refused.push({ index, attribute_id: target.id, reason: "invalid_value", expected, received });
+			this.#refuse(target, index, isIllFormed ? ILL_FORMED : describeReceived(payload));
 			// A rejected object was searched for a value several times, and then serialised.
 			this.#extraWork += countWellFormed(payload) ?? STEP_SAMPLES;
 			// Within a multi-value payload, store a placeholder for the invalid value. Sample times are computed from
@@ -235,15 +256,51 @@ export class FrameReader {
 		this.#push(target, { attributeId: target.id, time, sample, gapMs: NO_NEXT, stepMs, extraWork });
 	}
 
+	#refuse({ id, reader, type }: Target, index: number, received: string): void {
+		const expected = describeExpected(type, reader.units.chosen || reader.units.stated);
+		this.refused.push({ index, attribute_id: id, reason: "invalid_value", expected, received });
+	}
+
+	/** Gives a unit to an attribute that has none, or has no values yet. */
+	#label(target: Target, unit: string): void {
+		const fitted = this.#hasValues(target) ? { type: target.type, unit } : fitUnit(target.type, unit);
+		this.#change(target, fitted.type, fitted.unit);
+	}
+
+	/** Stores a value in the attribute that holds another one's values in this unit. */
+	#separate(from: Target, unit: string, given: ReceivedValue): void {
+		// The unit must survive the limit on a name's length, and an ID is short enough.
+		const name = nameWithUnit(from.id, unit);
+		const { id } = readAttributeName(name)!;
+		if (this.#isFull(id)) return this.#refuse(from, given.index, describeReceived(given.payload));
+		const { bare, shape, waveform } = from.type;
+		const type = waveform || (shape === "vector" && !bare) ? from.type : OTHER_NUMBER;
+		const metadata = {
+			...inferredAttribute(id, given.payload),
+			attribute_type: type.type,
+			display_name: name,
+			unit,
+		};
+		this.#value(
+			this.#targetOf(id, () => metadata),
+			{ ...given, unit },
+		);
+		this.separated.set(from.id, id);
+	}
+
+	/** Whether an attribute would be one too many. */
+	#isFull(id: string): boolean {
+		const isNew = !this.#targets.has(id) && this.#store.get(id) === undefined;
+		return isNew && this.#store.size + this.fresh >= LIMITS.attributesPerSensor;
+	}
+
 	/** Stores a text beside the numeric attribute that cannot hold it. Returns false if it must be rejected. */
 	#takeText(from: Target, given: ReceivedValue): boolean {
 		if (!this.#keepsTexts || typeof given.payload !== "string") return false;
 		const { id } = readAttributeName(`${from.id}_as_text`)!;
-		const isNew = !this.#targets.has(id) && this.#store.get(id) === undefined;
-		if (isNew && this.#store.size + this.fresh >= LIMITS.attributesPerSensor) return false;
+		if (this.#isFull(id)) return false;
 		// A word as the first value makes a new attribute structured.
-		const first = { attribute_id: id, payload: "text", timestamp: given.time };
-		const target = this.#targets.get(id) ?? this.#createTarget(first);
+		const target = this.#targetOf(id, () => inferredAttribute(id, "text"));
 		if (target.type !== STRUCTURED) return false;
 		this.#value(target, given);
 		return true;
@@ -251,44 +308,48 @@ export class FrameReader {
 
 	#push(target: Target, sample: ReadSample): void {
 		if (target.last !== undefined) target.last.gapMs = sample.time - target.last.time;
+		if (this.separated.size > 0) this.separated.delete(target.id);
 		target.last = sample;
 		target.samples++;
 		this.samples.push(sample);
 	}
 
-	/** Creates the target for an attribute id that occurs for the first time in this frame. */
 	#createTarget({ attribute_id: id, display_name, payload }: Measurement): Target {
-		const attribute = this.#store.get(id);
-		if (attribute !== undefined) {
-			const { meta, reader, type } = attribute;
-			const target = { id, attribute, type, unit: meta.unit, reader, values: 0, samples: 0, metadata: null };
-			this.#targets.set(id, target);
-			return target;
-		}
-		const past = this.#past.find((each) => each.attribute_id === id && each.provenance !== "derived");
-		const metadata = past === undefined ? this.#infer(id, payload) : registered(past);
-		const name = readText(display_name, LIMITS.nameLength);
-		const named = name === undefined ? metadata : { ...metadata, display_name: name };
-		const target = this.#add(id, withDefaults(named, this.#defaultsOf(id)));
-		if (past?.last_value?.payload !== undefined && past.last_value.payload !== null) target.values = SETTLED;
+		return this.#targetOf(id, () => this.#infer(id, payload), readText(display_name, LIMITS.nameLength));
+	}
+
+	/** Returns the target of an attribute. `infer` describes the attribute if the sensor has never had it. */
+	#targetOf(id: string, infer: () => AttributeMetadata, name?: string): Target {
+		const target = this.#targets.get(id) ?? this.#liveTarget(id) ?? this.#addedTarget(id, infer, name);
+		this.#targets.set(id, target);
 		return target;
 	}
 
-	#add(id: string, metadata: AttributeMetadata): Target {
-		const type = typeOfAttribute(metadata);
-		const unit = metadata.unit ?? type.unit;
-		const target = {
+	#liveTarget(id: string): Target | undefined {
+		const attribute = this.#store.get(id);
+		if (attribute === undefined) return undefined;
+		return {
 			id,
-			attribute: null,
-			type,
-			unit,
-			reader: valueReader(type, unit),
+			attribute,
+			type: attribute.type,
+			reader: attribute.reader,
 			values: 0,
 			samples: 0,
-			metadata,
+			metadata: null,
 		};
-		this.#targets.set(id, target);
-		return target;
+	}
+
+	#addedTarget(id: string, infer: () => AttributeMetadata, name: string | undefined): Target {
+		const past = this.#past.find((each) => each.attribute_id === id && each.provenance !== "derived");
+		const named = {
+			...(past === undefined ? infer() : registered(past)),
+			...(name && { display_name: name }),
+		};
+		const metadata = past === undefined ? newAttribute(named, this.#settings.defaultsOf(id)) : named;
+		const type = typeOfAttribute(metadata);
+		const reader = valueReader(type, { ...this.#settings.unitsOf(id), stated: statedUnit(metadata, type) });
+		const values = (past?.last_value?.payload ?? null) === null ? 0 : SETTLED;
+		return { id, attribute: null, type, reader, values, samples: 0, metadata };
 	}
 
 	#infer(id: string, payload: unknown): AttributeMetadata {
@@ -303,18 +364,10 @@ export class FrameReader {
 		return this.#measurements.some(({ attribute_id }) => attributeType(attribute_id).type === "eeg");
 	}
 
-	/** Gives an attribute without a unit the unit that its value specifies. */
-	#adoptUnit(target: Target, payload: unknown): void {
-		const unit = unitByValue(payload);
-		if (unit !== undefined) this.#change(target, target.type, unit);
-	}
-
-	/** Lets the unit of a first value replace the default of the sensor's type, which would reject or mislabel it. */
-	#replaceDefaultUnit(target: Target, payload: unknown): void {
-		const unit = this.#defaultsOf(target.id)?.unit ?? null;
-		if (unit === null || unitSymbol(unit) !== target.unit) return;
-		const own = unitByValue(payload);
-		if (own !== undefined && convertUnit(0, own, unit) === undefined) this.#change(target, target.type, own);
+	/** Whether an attribute has samples, which may be unknown values. */
+	#hasValues({ attribute, id, samples }: Target): boolean {
+		if (samples > 0 || attribute?.ring.length) return true;
+		return this.#past.some((each) => each.attribute_id === id && each.last_value !== null);
 	}
 
 	/** Changes an attribute's type to fit a value, if the type is not fixed yet. Returns whether it changed. */
@@ -326,7 +379,11 @@ export class FrameReader {
 		if (values > 0 && !(isYoungNumber && typeof payload === "object")) return false;
 		const next = values > 0 ? STRUCTURED : typeByValue(type, payload);
 		if (next === type) return false;
-		this.#change(target, next, next.unit);
+		this.#change(
+			target,
+			next,
+			next === STRUCTURED ? null : (unitByValue(payload) ?? target.reader.units.stated),
+		);
 		for (const each of this.samples)
 			if (each.attributeId === target.id && isUnknown(each.sample)) each.sample = target.reader.unknown();
 		return true;
@@ -350,11 +407,11 @@ export class FrameReader {
 			...(target.metadata ?? (target.attribute && registeredLive(target.attribute))),
 			attribute_id: target.id,
 			attribute_type: type.type,
+			is_suggested: true,
 			unit: unit ?? undefined,
 		};
 		target.type = type;
-		target.unit = unit;
-		target.reader = valueReader(type, unit);
+		target.reader = valueReader(type, { ...target.reader.units, stated: unit });
 	}
 }
 

@@ -18,9 +18,9 @@ import {
 	type PastAttributes,
 	type ReadSample,
 	type Registration,
+	type SignalSettings,
 	STEP_SAMPLES,
 } from "./frame-reader.ts";
-import type { DefaultsOf } from "./type-defaults.ts";
 
 /** What the sender knows about a frame. */
 export interface FrameOptions {
@@ -28,7 +28,7 @@ export interface FrameOptions {
 	readonly count?: number;
 	/** Whether its payloads may be so large that each takes a step to validate. */
 	readonly isLarge?: boolean;
-	/** Receives the ids that are derived from attribute names, by name. */
+	/** Receives the ids under which values are stored, by name, where the two differ. */
 	readonly ids?: Map<string, string>;
 	/** Whether its timestamps are to be rounded although they are in ms. */
 	readonly rounds?: boolean;
@@ -52,6 +52,8 @@ export class PendingFrame {
 	/** The valid samples, and the attributes that must be registered first. */
 	samples: readonly ReadSample[] = [];
 	registrations: readonly Registration[] = [];
+	/** The IDs of the attributes whose last value went to a further attribute because of its unit. */
+	bypassed: readonly string[] = [];
 	/** The values that are invalid for their attributes. */
 	invalidValues: readonly RefusedValue[] = [];
 	/** Whether its timestamps are rounded to whole ms instead of truncated, as fractional seconds are. */
@@ -93,7 +95,7 @@ export class PendingFrame {
 	*read(
 		store: AttributeStore,
 		past: PastAttributes,
-		defaultsOf?: DefaultsOf,
+		settings?: SignalSettings,
 		interrupted?: ReadonlySet<string>,
 	): Generator<void, SampleRefusal | null> {
 		for (const [index, value] of this.#values.entries()) {
@@ -104,7 +106,7 @@ export class PendingFrame {
 			store,
 			past,
 			this.#measurements,
-			defaultsOf,
+			settings,
 			this.#options.keepsTexts,
 			interrupted,
 		);
@@ -113,6 +115,8 @@ export class PendingFrame {
 		if (count > LIMITS.attributesPerSensor) return { code: "too_many_attributes", details: { count } };
 		this.samples = reader.samples;
 		this.registrations = reader.registrations;
+		if (reader.separated.size > 0) this.bypassed = [...reader.separated.keys()];
+		for (const [from, id] of reader.separated) this.#options.ids?.set(from, id);
 		this.invalidValues = reader.refused.map((each) => ({ ...each, index: this.#positions[each.index]! }));
 		return null;
 	}

@@ -1,8 +1,9 @@
 import {
 	type AttributeMetadata,
 	type AttributeSummary,
-	convertUnit,
+	decideUnit,
 	inferAttributeType,
+	relateUnits,
 	typeOfAttribute,
 } from "@sensocto/protocol";
 import { Attribute } from "../../samples/attribute.ts";
@@ -10,8 +11,8 @@ import { Attribute } from "../../samples/attribute.ts";
 /** The result of merging a device's registration with an existing attribute. */
 export interface RegisteredAgain {
 	readonly metadata: AttributeMetadata;
-	/** The unit in which the device now sends, or null if it equals the attribute's unit. */
-	readonly deviceUnit: string | null;
+	/** The unit in which the device now sends, if it differs from the attribute's. */
+	readonly deviceUnit?: string | undefined;
 }
 
 /** Returns an attribute's registration metadata from its summary. */
@@ -19,6 +20,7 @@ export function registered(past: AttributeSummary): AttributeMetadata {
 	return {
 		attribute_id: past.attribute_id,
 		attribute_type: past.attribute_type,
+		is_suggested: true,
 		sampling_rate: 1,
 		sampling_rate_stated: false,
 		...(past.unit !== null && { unit: past.unit }),
@@ -33,6 +35,7 @@ export function registeredLive({ id, meta, type }: Attribute): AttributeMetadata
 	return {
 		attribute_id: id,
 		attribute_type: type.type,
+		is_suggested: true,
 		sampling_rate: samplingRateHz ?? 1,
 		sampling_rate_stated: samplingRateHz !== null,
 		...(unit !== null && { unit }),
@@ -46,50 +49,46 @@ export function registeredLive({ id, meta, type }: Attribute): AttributeMetadata
  *
  * 1. Type, unit, rate and name are retained unless the device specifies them. A registration that merely lists
  *    attribute names changes nothing else.
- * 2. An attribute with values keeps its unit, so that its history is consistent. Values in another unit are converted.
+ * 2. An attribute with values keeps its unit, so that its history is consistent. Values in another unit are converted, or
+ *    go to a further attribute.
+ *
+ * @param chosen The unit that the owner has set.
  */
 export function registerAgain(
 	metadata: AttributeMetadata,
-	before: Attribute | AttributeSummary | undefined,
+	before: Attribute | AttributeSummary,
+	hasValues: boolean,
+	chosen?: string | null,
 ): RegisteredAgain {
-	if (before === undefined) return { metadata, deviceUnit: null };
 	const isLive = before instanceof Attribute;
 	const known = isLive ? registeredLive(before) : registered(before);
 	const declaresType = metadata.attribute_type !== inferAttributeType(metadata.attribute_id);
-	const attribute_type = declaresType ? metadata.attribute_type : known.attribute_type;
-	const isSame = typeOfAttribute({ ...metadata, attribute_type }) === typeOfAttribute(known);
-	const hasValues = isLive ? before.ring.length > 0 : before.last_value !== null;
-	const deviceUnit = (isLive && before.meta.deviceUnit) || null;
-	const units = isSame
-		? unitsAgain(metadata.unit, { unit: known.unit, deviceUnit }, hasValues)
-		: { unit: metadata.unit, deviceUnit: null };
 	const { sampling_rate, sampling_rate_stated } = metadata.sampling_rate_stated ? metadata : known;
-	const display_name = metadata.display_name ?? known.display_name;
-	const provenance = metadata.provenance ?? known.provenance;
-	return {
-		metadata: {
-			attribute_id: metadata.attribute_id,
-			attribute_type,
-			sampling_rate,
-			sampling_rate_stated,
-			...(units.unit !== undefined && { unit: units.unit }),
-			...(display_name !== undefined && { display_name }),
-			...(provenance !== undefined && { provenance }),
-		},
-		deviceUnit: units.deviceUnit,
+	const merged: AttributeMetadata = {
+		...known,
+		...(declaresType && { attribute_type: metadata.attribute_type }),
+		...(metadata.display_name !== undefined && { display_name: metadata.display_name }),
+		...(metadata.provenance !== undefined && { provenance: metadata.provenance }),
+		sampling_rate,
+		sampling_rate_stated,
 	};
-}
-
-/** An attribute's unit, and the device's unit if values must be converted. */
-interface Units {
-	readonly unit: string | undefined;
-	readonly deviceUnit: string | null;
-}
-
-function unitsAgain(declared: string | undefined, known: Units, hasValues: boolean): Units {
-	if (declared === undefined) return known;
-	const keepsUnit = hasValues && known.unit !== undefined && declared !== known.unit;
-	if (!keepsUnit || convertUnit(0, declared, known.unit!) === undefined)
-		return { unit: declared, deviceUnit: null };
-	return { unit: known.unit, deviceUnit: declared };
+	const [type, oldType] = [typeOfAttribute(merged), typeOfAttribute(known)];
+	const isTypeStated = !metadata.is_suggested && type === typeOfAttribute(metadata);
+	const ofType = (isTypeStated && type.unit) || undefined;
+	const declared = metadata.unit || undefined;
+	if (!hasValues || type.shape !== oldType.shape) {
+		const kept = type === oldType ? known.unit : undefined;
+		return { metadata: { ...merged, unit: declared ?? kept ?? ofType } };
+	}
+	// A type's unit yields to any unit of the same quantity that was stated or chosen before.
+	const label = chosen || known.unit;
+	const isOtherQuantity = type !== oldType && relateUnits(ofType ?? "", label ?? "") === "different";
+	const unit = declared ?? (label === undefined || isOtherQuantity ? ofType : undefined);
+	const keepsDeviceUnit = isLive && metadata.unit !== "";
+	if (unit === undefined)
+		return { metadata: merged, deviceUnit: keepsDeviceUnit ? before.meta.deviceUnit : undefined };
+	const { action } = decideUnit({ stated: known.unit ?? null, chosen }, unit);
+	if (action === "label") return { metadata: { ...merged, unit } };
+	const attribute_type = action === "separate" ? known.attribute_type : merged.attribute_type;
+	return { metadata: { ...merged, attribute_type }, deviceUnit: unit === known.unit ? undefined : unit };
 }

@@ -135,9 +135,15 @@ async function adoptOne(
 		return 0;
 	}
 	const [before, next] = known.units.map((unit) => unit && unitSymbol(unit));
-	if (!known.is_same || before !== next)
+	if (!known.is_same || (before !== null && before !== next))
 		throw new SensoctoError("conflict", {
 			received: phrase`the sensor has values of another kind or unit under ${attributeId}: choose another sensor`,
 		});
+	// The first stated unit labels a signal that has none.
+	if (before !== next)
+		await client.query("update sensor_attributes set unit = $1, updated_at = now() where series_id = $2", [
+			known.units[1],
+			known.series_id,
+		]);
 	return addPoints(client, { from: series, to: known.series_id }, obtain);
 }

@@ -186,6 +186,11 @@ async function upsertAttributes(
 		is_withdrawn, derived_from)`;
 	const names = metadataColumns.slice(1, -1).split(/,\s+/);
 	const of = (table: string) => names.map((name) => `${table}.${name}`).join(", ");
+	// A device can send before its sensor's stored units have been loaded, for example during an outage.
+	const updated = of("n").replace(
+		"n.unit",
+		"coalesce(n.unit, case when a.value_kind = n.value_kind then a.unit end)",
+	);
 	await client.query(
 		`insert into sensor_attributes (id, sensor_id, attribute_id, ${names.join(", ")})
 		select n.id, n.sensor_id, n.attribute_id, ${of("n")} from ${given}
@@ -195,9 +200,9 @@ async function upsertAttributes(
 		columns,
 	);
 	await client.query(
-		`update sensor_attributes a set ${metadataColumns} = (${of("n")}), updated_at = now() from ${given}
+		`update sensor_attributes a set ${metadataColumns} = (${updated}), updated_at = now() from ${given}
 		where a.sensor_id = n.sensor_id and a.attribute_id = n.attribute_id
-			and (${of("a")}) is distinct from (${of("n")})`,
+			and (${of("a")}) is distinct from (${updated})`,
 		columns,
 	);
 	const { rows } = await client.query<{ sensor_id: string; attribute_id: string; series_id: number }>(

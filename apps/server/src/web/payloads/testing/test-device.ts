@@ -1,5 +1,5 @@
 import type { Recipe } from "@sensocto/formats";
-import { BYPASSED, NEW_SENSOR, readDate, type SensorSetup, timeZones } from "@sensocto/formats/messages";
+import { NEW_SENSOR, readDate, type SensorSetup, timeZones } from "@sensocto/formats/messages";
 import {
 	type AttributeSummary,
 	phraseText,
@@ -15,6 +15,7 @@ import { DryRun } from "../dry-run.ts";
 import type { Mapping } from "../mappings.ts";
 import { type Format, MessageReader } from "../message-reader.ts";
 import type { PreviewTimes } from "../preview-times.ts";
+import { unitInRecipe } from "../recipe-units.ts";
 import { extended } from "../recipes.ts";
 import { NOW } from "../testing.ts";
 import { UnrecognisedMessages } from "../unrecognised.ts";
@@ -42,14 +43,14 @@ export class TestDevice {
 	readonly recipes = new Map<string, Recipe>();
 	readonly mappings: Mapping[] = [];
 	readonly misfits: string[] = [];
-	/** The signals whose alarms were notified that a value was stored elsewhere. */
-	readonly bypassed: string[] = [];
 	readonly announcements = new Announcements(() => {});
 	readonly #runs = new Map<string, DryRun>();
 	readonly #reader: MessageReader;
+	readonly #given: SensorSetup["given"];
 
 	/** @param existing Signals whose sensor, id, type and unit the server already has. */
 	constructor(initial: SensorSetup = NEW_SENSOR, existing: readonly StoredSignal[] = []) {
+		this.#given = initial.given;
 		for (const [sensor, attribute_id, attribute_type, unit] of existing)
 			this.#run(sensor).attributes.set(attribute_id, {
 				attribute_id,
@@ -103,9 +104,7 @@ export class TestDevice {
 			for (const part of sensors)
 				await deliver(part, async () =>
 					[...part.events].map((event) =>
-						event.event === BYPASSED
-							? this.bypassed.push(Object(event.payload).name)
-							: this.#run(part.id).take(event, NOW, part.timeSource, part.keepsTexts),
+						this.#run(part.id).take(event, NOW, part.timeSource, part.keepsTexts),
 					),
 				);
 		} catch (error) {
@@ -114,6 +113,10 @@ export class TestDevice {
 	}
 
 	#run(sensor: string): DryRun {
-		return getOrInsert(this.#runs, sensor, () => new DryRun([], AS_READ));
+		const unitsOf = (id: string) => ({
+			chosen: this.#given?.get(id)?.unit,
+			inRecipe: unitInRecipe(this.recipes.get(sensor), id),
+		});
+		return getOrInsert(this.#runs, sensor, () => new DryRun([], AS_READ, unitsOf));
 	}
 }

@@ -72,7 +72,7 @@ export function feedsOwnSensor(
 }
 
 function fits(value: unknown, { type, unit }: KnownAttribute): boolean {
-	return new ValueReader(type, unit).sample(value) !== undefined;
+	return new ValueReader(type, { stated: unit }).sample(value) !== undefined;
 }
 
 function isFull({ commonId, name }: StateEntity, message: Readings): boolean {

@@ -16,7 +16,7 @@ export function isRepetition({ id, readings }: SensorReadings, { arrived, known 
 			const date = readDate(time, arrived);
 			// The stored time has lost its fraction.
 			if (date !== undefined) return date < last.timestamp + 1;
-			const sample = new ValueReader(type, unit).sample(value);
+			const sample = new ValueReader(type, { stated: unit }).sample(value);
 			return sample !== undefined && isSame(present(type, sample), last.payload);
 		})
 	);

@@ -48,7 +48,7 @@ const typed = (stored: number | null | undefined, unit = shown) =>
 const limit = (entered: number | null) => (entered == null ? null : fromTyped(shown, entered));
 
 let above = $state(typed(old?.above));
-let below = $state(isBattery && !old ? LOW_BATTERY_PERCENT : typed(old?.below));
+let below = $state(isBattery && attribute?.unit === "%" && !old ? LOW_BATTERY_PERCENT : typed(old?.below));
 /** On and open count as 1, off and closed as 0. */
 let side = $state(old?.above !== null ? "above" : old.below !== null ? "below" : "");
 let for_s = $state(old?.for_s ?? null);

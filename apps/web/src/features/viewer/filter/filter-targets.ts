@@ -7,7 +7,7 @@ type Described = Pick<ViewerSignal, "attribute" | "type">;
 /** A slower signal in µV is no EEG, but a thermocouple, for example. */
 const MAX_EEG_INTERVAL_MS = 20;
 
-const unitOf = ({ attribute, type }: Described): string => unitSymbol(attribute.unit ?? type.unit ?? "");
+const unitOf = ({ attribute }: Described): string => unitSymbol(attribute.unit ?? "");
 
 /** Whether a signal is an EEG channel. Amplifiers such as OpenBCI's state only the unit. */
 export function isEeg(signal: Described): boolean {

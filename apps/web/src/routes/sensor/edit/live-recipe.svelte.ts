@@ -22,8 +22,6 @@ export class LiveRecipe {
 	preview = $state.raw<Preview>();
 	/** The parts of messages that did not fit the recipe. */
 	misfits = $state.raw<readonly string[]>([]);
-	/** The probable units of the fields that are labelled with another. */
-	units = $state.raw<ReadonlyMap<string, string>>(new Map());
 	/** The recipes of the owner's other devices of the same kind. */
 	offers = $state.raw<SensorRecipe["offers"]>([]);
 	/** Why the preview failed; empty if it succeeded. */
@@ -53,17 +51,15 @@ export class LiveRecipe {
 				return;
 			}
 			const read = await recipeApi.preview(this.#id, this.recipe);
-			const { assumedUnits, check } = await import("@sensocto/formats");
+			const { check } = await import("@sensocto/formats");
 			if (turn !== this.#latest) return;
 			const earlier = isSameRecipe(this.recipe, this.#base) ? misfits : [];
 			const all = [...read.misfits, ...earlier];
 			const problems = all.map(textOf);
 			const dropped = new Map(all.flatMap((each) => (each.is_dropped ? [[each.field!, textOf(each)]] : [])));
-			const guesses = assumedUnits(read.signals, this.recipe).map((each) => phraseText(each, word));
 			const corrections = (read.time_corrections ?? []).map(timeCorrectionText);
 			this.problem = "";
 			this.misfits = problems;
-			this.units = new Map(read.misfits.flatMap(({ field, unit }) => (field && unit ? [[field, unit]] : [])));
 			this.offers = offers;
 			this.preview = {
 				table: {
@@ -73,7 +69,7 @@ export class LiveRecipe {
 				},
 				signals: read.signals.map((signal) => ({ ...signal, sensor: signal.sensor_id })),
 				findings: check(read.signals, session.serverNow()),
-				notes: [...all.filter(({ is_dropped }) => !is_dropped).map(textOf), ...guesses, ...corrections],
+				notes: [...all.filter(({ is_dropped }) => !is_dropped).map(textOf), ...corrections],
 				dropped: Array.from(dropped, ([field, text]) => ({ field, text })),
 			};
 		} catch (error) {

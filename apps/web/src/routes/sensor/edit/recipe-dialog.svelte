@@ -5,16 +5,13 @@ import ScaleConversions from "./scale-conversions.svelte";
 
 interface Props {
 	id: string;
-	/** The conversions of a recipe that is already saved. They replace the form. */
-	pending?: ScaleConversion[];
 	close: () => void;
 }
 
 /** The recipe's form, and after it the conversions that the saved recipe calls for. */
-const { close, id, pending = [] }: Props = $props();
+const { close, id }: Props = $props();
 
-// svelte-ignore state_referenced_locally
-let conversions = $state.raw(pending);
+let conversions = $state.raw<ScaleConversion[]>([]);
 
 function saved(offered: ScaleConversion[]): void {
 	conversions = offered;

@@ -1,14 +1,9 @@
 <script lang="ts">
 import ListChecks from "@lucide/svelte/icons/list-checks";
 import { phraseText } from "@sensocto/protocol";
-import type { ScaleConversion } from "@sensocto/protocol/schemas";
 import { onMount } from "svelte";
-import { Attempt } from "../../../api/attempt.svelte.ts";
-import { recipeApi } from "../../../api/recipe-api.ts";
-import { withColumn } from "../../../features/recipes/recipe-edits.ts";
 import { word } from "../../../text/word.ts";
 import DialogButton from "../../../ui/dialog-button.svelte";
-import Problem from "../../../ui/problem.svelte";
 import { LiveRecipe } from "./live-recipe.svelte.ts";
 import RecipeDialog from "./recipe-dialog.svelte";
 import type { SensorPermissions } from "./sensor-permissions.ts";
@@ -23,20 +18,10 @@ const MAX_SHOWN = 3;
 const live = new LiveRecipe(id);
 let hasRecipe = $state(false);
 let isOpen = $state(false);
-let pending = $state.raw<ScaleConversion[]>([]);
-const attempt = new Attempt();
 
 const warnings = $derived(
 	new Set([...(live.preview?.findings ?? []).map(({ phrase }) => phraseText(phrase, word)), ...live.misfits]),
 );
-
-async function setUnit(field: string, unit: string): Promise<void> {
-	const { recipe } = await recipeApi.show(id);
-	const { conversions } = await recipeApi.save(id, withColumn(recipe ?? live.recipe, field, { unit }));
-	pending = conversions;
-	if (conversions.length > 0) isOpen = true;
-	else await live.refresh();
-}
 
 onMount(async () => {
 	hasRecipe = await permissions.mayEditRecipe;
@@ -44,7 +29,6 @@ onMount(async () => {
 
 $effect(() => {
 	if (!hasRecipe || isOpen) return;
-	pending = [];
 	// The timer also keeps the state that a refresh reads from becoming a dependency.
 	let timer = setTimeout(function refresh(): void {
 		void live.refresh();
@@ -64,16 +48,6 @@ $effect(() => {
 			{#each [...warnings].slice(0, MAX_SHOWN) as warning (warning)}
 				<p>{warning}</p>
 			{/each}
-			{#each live.units as [field, unit] (field)}
-				<button
-					type="button"
-					class="btn btn-sm mt-2 mr-2 h-auto py-1.5"
-					onclick={() => attempt.run(() => setUnit(field, unit))}
-				>
-					Set the unit of {field} to {unit}
-				</button>
-			{/each}
-			<Problem message={attempt.problem} />
 		</div>
 		<DialogButton
 			label="Check the recipe"
@@ -85,7 +59,7 @@ $effect(() => {
 			{#snippet children(
 				close,
 			)}
-				<RecipeDialog {id} {pending} {close} />
+				<RecipeDialog {id} {close} />
 			{/snippet}
 		</DialogButton>
 	</div>
