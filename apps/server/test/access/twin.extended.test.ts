@@ -113,7 +113,7 @@ it("hides a pause in which the device's clock is set back or ahead", async () =>
 it.each([3, -3, 800, -800])("hides a pause of a device whose clock is off by %i days", async (days) => {
 	const aheadMs = days * DAY_MS;
 	const text = await expectTwins(async (run) => {
-		await run.send(5, { ...HIDDEN, aheadMs });
+		await run.send(5, { aheadMs });
 		await run.share();
 		await run.watch();
 		await run.setAlarm();
@@ -128,8 +128,8 @@ it.each([3, -3, 800, -800])("hides a pause of a device whose clock is off by %i 
 
 it("hides what a clock has dated days ahead, after it was corrected and the sensor is shared", async () => {
 	await expectTwins(async (run) => {
-		await run.send(10, { ...HIDDEN, aheadMs: 3 * DAY_MS });
-		await run.send(3, HIDDEN);
+		await run.send(10, { isHidden: true, hasSecretSignal: false, aheadMs: 3 * DAY_MS });
+		await run.send(WARM_S);
 		await run.share();
 		await run.watch();
 		await run.send(5);

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { gunzipSync } from "node:zlib";
+import { LOBBY_ROOM_ID } from "@sensocto/protocol";
 import type { importResponseSchema, ResponseBody } from "@sensocto/protocol/schemas";
 import { findExternalData } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -34,6 +35,35 @@ const sensors = async () =>
 	((await server.request("/api/sensors")).body as { sensors: { sensor_id: string }[] }).sensors.map(
 		({ sensor_id }) => sensor_id,
 	);
+
+describe("rows with one time", () => {
+	const levels = async (sensor: string) =>
+		(await server.history(sensor, "level"))!.v.toSorted((a, b) => a! - b!);
+
+	it("are all stored after a clock was set back, and counted once if they only repeat a value", async () => {
+		const rows = ["0,1", "1,2", "2,3", "1,4", "2,3", "3,5", "1,6"].map((row) => `170000000${row}\n`);
+		const done = (await send({ "logger.csv": `time,level\n${rows.join("")}` }, { sensor: "set-back" }))
+			.import;
+		expect([done.samples, await levels("set-back")]).toEqual([6, [1, 2, 3, 4, 5, 6]]);
+	});
+
+	it("replace each other in line protocol", async () => {
+		const lines = [0, 1, 2, 1].map((second, k) => `tank level=${k} 170000000${second}000000000\n`);
+		const done = (await send({ "points.lp": lines.join("") }, { sensor: "points" })).import;
+		const history = await server.history("points", done.sensors[0]!.attributes[0]!);
+		expect([done.samples, history!.v]).toEqual([3, [0, 3, 2]]);
+	});
+
+	it("replace none of another recording whose start was assumed too", async () => {
+		const run = (name: string, first: number, fields = {}) =>
+			send({ "run.csv": `time (s),${name}\n0,${first}\n1,${first + 1}\n` }, { sensor: "runs", ...fields });
+		await run("level", 1);
+		expect((await run("level", 3)).error.message).toContain("Specify its start time");
+		expect((await run("force", 3)).import.state).toBe("done");
+		await run("level", 3, { start: "2024-03-01T10:00:00Z" });
+		expect(await levels("runs")).toEqual([1, 2, 3, 4]);
+	});
+});
 
 describe("an import into a sensor that has the signal", () => {
 	let days = 0;
@@ -163,6 +193,49 @@ describe("recipes", () => {
 		expect(sensor).toMatchObject({ sensor_name: "Anna's watch" });
 		expect(sensor!.attributes[0]).toMatchObject({ display_name: "Pulse", unit: "bpm" });
 	});
+
+	it.each([
+		["another zone", { zone: "+02:00" }, -7_200_000, 1],
+		["another rate", { rate: "2" }, 0, 0.5],
+		["other values", doubled, 0, 1],
+	])(
+		"keeps notes and beat corrections with their samples after %s",
+		async (name, options, shiftMs, stretch) => {
+			const rows = Array.from({ length: 20 }, (_, k) => `2024-03-01 10:00:${10 + k},${60 + k},${k % 3}\n`);
+			const files = { "noted.csv": `time,hr,ecg\n${rows.join("")}${"\n".repeat(name.length)}` };
+			const old = (await send(files)).import;
+			const start = Date.parse(old.sensors[0]!.from);
+			const post = async (route: string, body: object) => {
+				const init = {
+					method: "POST",
+					headers: { "content-type": "application/json" },
+					body: JSON.stringify(body),
+				};
+				expect((await server.request(route, init)).status).toBeLessThan(300);
+			};
+			const data = { text: "Stood up", until: start + 8_000, follows_samples: true };
+			await post(`/api/rooms/${LOBBY_ROOM_ID}/annotations`, {
+				type: "note",
+				at: start + 4_000,
+				sensor_id: idOf(old),
+				data,
+			});
+			await post(`/api/sensors/${idOf(old)}/attributes/ecg/corrections`, {
+				kind: "add",
+				from: start + 6_000,
+			});
+			await post(`/api/sensors/${idOf(old)}/samples/shift`, { by_ms: -60_000 });
+
+			const path = `/api/sensors/${idOf((await send(files, { ...options, replace: old.id })).import)}`;
+			const at = (ms: number) => start + shiftMs + ms * stretch;
+			expect((await server.request(`${path}/annotations?from=0`)).body).toMatchObject({
+				annotations: [{ at: at(4_000), data: { text: "Stood up", until: at(8_000) } }],
+			});
+			expect((await server.request(`${path}/attributes/ecg/corrections`)).body).toMatchObject({
+				corrections: [{ kind: "add", from: at(6_000) }],
+			});
+		},
+	);
 
 	it("does not replace a sensor that also contains another import", async () => {
 		const files = { "first.csv": table(3, 1.62e9) };

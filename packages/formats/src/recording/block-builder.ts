@@ -106,9 +106,9 @@ const MAX_TICK_MS = 2_000;
 export const isClockTick = (stepMs: number): boolean => stepMs <= MAX_TICK_MS || stepMs === 60_000;
 
 /**
- * Makes equal timestamps unique, and returns whether there were any. If they come from a coarse clock or from
- * per-packet timestamps, the samples are spread evenly up to the next tick. Otherwise they are treated as simultaneous
- * events and moved by less than 1 ms.
+ * Makes equal timestamps unique, and returns whether there were any. Numbers from a coarse clock or with per-packet
+ * timestamps are spread evenly up to the next tick. Texts and other numbers are simultaneous events, and move by less
+ * than 1 ms.
  */
 function spread(times: Float64Array, next: number | undefined, isText: boolean): boolean {
 	const groups: { from: number; count: number; until: number }[] = [];
@@ -120,9 +120,8 @@ function spread(times: Float64Array, next: number | undefined, isText: boolean):
 	}
 	const shared = groups.reduce((sum, { count }) => sum + count, 0);
 	let tick = groups.map(({ until }) => until).sort((a, b) => a - b)[(groups.length - 1) >> 1] ?? 1;
-	if (tick === Number.POSITIVE_INFINITY && !isText) tick = times[0]! % 1_000 === 0 ? 1_000 : 1;
-	const isClock =
-		shared > 2 && shared >= times.length / 4 && (isText ? tick <= MAX_TICK_MS : isClockTick(tick));
+	if (tick === Number.POSITIVE_INFINITY) tick = times[0]! % 1_000 === 0 ? 1_000 : 1;
+	const isClock = !isText && shared > 2 && shared >= times.length / 4 && isClockTick(tick);
 	for (const { count, from, until } of groups) {
 		const span = isClock ? (until <= 1.5 * tick ? until : tick) : Math.min(until, 1);
 		for (let at = 1; at < count; at++) times[from + at] = times[from]! + (at * span) / count;

@@ -181,6 +181,8 @@ export class Reading {
 	stored: ReadonlyMap<string, StoredColumn> = new Map();
 	/** The table of the current recording; empty for other formats. */
 	table: SourceTable = {};
+	/** The last file for which a start time was assumed. */
+	undatedFile: string | undefined;
 	/** The current time, in ms since 1970. */
 	readonly nowMs: number;
 	readonly #seen = new Set<string>();
@@ -280,6 +282,7 @@ export class Reading {
 		if (startMs !== undefined) return startMs;
 		// Most recordings are shorter than a day, so starting yesterday keeps them from extending into the future.
 		const start = (Math.floor(this.nowMs / DAY_MS) - 1) * DAY_MS;
+		this.undatedFile = file;
 		this.note(
 			"start_assumed",
 			phrase`${file} has no start time, so ${new Date(start).toISOString()} was assumed. To change this, import it again with another start time.`,

@@ -52,6 +52,13 @@ export function suggestTiming(
 	if (!isSampled) return { ...stamped, rateHz: null };
 	const ownHz = measuredRateHz(stamps);
 	const stepMs = 1_000 / (head.rateHz ?? Number.NaN);
+	if (time.hasGuessedUnit && !reading.options.rateHz && isInOtherUnit(typicalInterval(steps), stepMs))
+		throw needsOption(
+			"time_unit",
+			file,
+			phrase`times without a unit that contradict its rate of ${head.rateHz!} Hz`,
+			phrase`Specify the time unit.`,
+		);
 	const isRegular =
 		steps.filter((step) => Math.abs(step - stepMs) < stepMs / 10).length >= 0.9 * steps.length;
 	const spanMs = stamps.at(-1)! - stamps[0]!;
@@ -68,6 +75,12 @@ export function suggestTiming(
 	);
 	const pauseMs = Math.max(JITTER_MS, 1_500 / rateHz, 1.5 * (typicalInterval(steps.map(Math.abs)) || 0));
 	return { ...stamped, rateHz, grid: { stepMs: (spanMs < 0 ? -1_000 : 1_000) / rateHz, pauseMs } };
+}
+
+/** Returns whether two intervals differ by a power of 1 000, as one interval does in two units. */
+function isInOtherUnit(measuredMs: number, statedMs: number): boolean {
+	const power = Math.log10(measuredMs / statedMs) / 3;
+	return Math.round(power) !== 0 && Math.abs(power - Math.round(power)) < 0.03;
 }
 
 /** Places times of day on the date of the start. */

@@ -42,6 +42,8 @@ export interface TimeColumn {
 	readonly isClock: boolean;
 	/** Whether the times have no unit and increase by one, so that they may be sample numbers. */
 	readonly isCounter: boolean;
+	/** Whether the times are numbers whose unit is a guess. */
+	readonly hasGuessedUnit: boolean;
 	/** The zone of dates that do not state their own. */
 	readonly localZone?: string | undefined;
 	readonly noteAssumptions: () => void;
@@ -82,6 +84,8 @@ export function findTimeColumn(sample: TableSample): TimeColumn | null {
 			others: all.filter((each) => !used.includes(each)).flatMap(({ columns }) => columns),
 			isRelative: cells.kind === "relative" && field.startColumn === undefined,
 			isClock: texts[0]!.includes(":"),
+			hasGuessedUnit:
+				stamps.kind === "field" && cells.isGuess === true && sample.reading.options.timeUnit === undefined,
 			isCounter:
 				cells.kind === "relative" &&
 				cells.assumed === "unit" &&

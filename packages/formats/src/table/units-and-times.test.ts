@@ -134,3 +134,25 @@ describe("the time of a table", () => {
 		expect(Object.keys((await read(["timestamp,name,value", ...rows])).signals)).toHaveLength(40);
 	});
 });
+
+describe("a counter with the size of a Unix time", () => {
+	const rows = range(101, (row) => `${1_320_000_000 + row * 20_000},${row % 9}`);
+
+	it("has its guessed unit reported, unlike the Unix times of a logger", async () => {
+		expect((await read(["time,level", ...rows])).messages).toContain('"s" was assumed');
+		expect((await read(dated("level", "1", "2", "3"))).messages).toBe("");
+	});
+
+	it("needs a unit if its steps contradict the stated rate", async () => {
+		const lines = ["Sample rate: 50 Hz", "time,level", ...rows];
+		await expect(read(lines)).rejects.toMatchObject({ details: { needs: "time_unit" } });
+		const { times } = await read(lines, { timeUnit: "us" });
+		expect(times.at(-1)! - times[0]!).toBe(2_000);
+	});
+});
+
+it("moves simultaneous texts by less than 1 ms, however regularly they come", async () => {
+	const rows = range(6, (row) => `${START_S + 2 * Math.floor(row / 2)},${row % 2 ? "left" : "tone"}`);
+	const { times } = await read(["timestamp,event", ...rows]);
+	expect(times.map((time) => Math.floor(time) - START_S * 1_000)).toEqual([0, 0, 2_000, 2_000, 4_000, 4_000]);
+});

@@ -15,6 +15,8 @@ export interface TimeCells extends TimeNotation {
 	readonly assumed?: "unit" | "month first" | "year first" | "year last" | "epoch 2000" | undefined;
 	/** Set for numeric timestamps that are so early that the clock probably was not set, or has another epoch. */
 	readonly isEarly?: boolean;
+	/** Whether only the size or the steps of numbers have suggested their unit. */
+	readonly isGuess?: boolean;
 }
 
 /** Why a column's times cannot be read. */
@@ -144,7 +146,11 @@ function epochTimes(numbers: readonly number[], context: TimeContext): TimeCells
 	// Headers often label Unix seconds as ms, so the magnitude can override that label. If the header states any other
 	// unit that is finer than the detected one, the numbers are not Unix timestamps.
 	const stated = unitOf(context) ?? unit;
-	if (UNIT_NS[stated] < UNIT_NS[unit] && (stated !== "ms" || middle < MAX_UPTIME_MS)) return undefined;
+	if (
+		UNIT_NS[stated] < UNIT_NS[unit] &&
+		(stated !== "ms" || middle < MAX_UPTIME_MS || context.options.timeUnit)
+	)
+		return undefined;
 	// Long identifiers and durations have the magnitude of Unix timestamps.
 	const isNamed = TIME_NAME.test(context.name) || /^(?:start|end)Time/i.test(context.name);
 	if (!isNamed && (!ascends(numbers) || ID_NAME.test(context.name))) return undefined;
@@ -155,13 +161,16 @@ function epochTimes(numbers: readonly number[], context: TimeContext): TimeCells
 	if (unit === "s" && isUptime && !unitOf(context)) return undefined;
 	if (isEarly && unit === "ns")
 		return { format: "unix2000", kind: "exact", unit, isEarly, assumed: "epoch 2000" };
-	return {
-		format: "unix",
-		kind: "exact",
-		unit,
-		isEarly,
-		...(isEarly && !unitOf(context) && { assumed: "unit" }),
-	};
+	const isGuess = unitOf(context) !== unit;
+	const isDoubtful = (isEarly && !unitOf(context)) || (isGuess && mayBeCounter(numbers.map(inMs), context));
+	return { format: "unix", kind: "exact", unit, isEarly, isGuess, ...(isDoubtful && { assumed: "unit" }) };
+}
+
+/** A counter in a finer unit can have the size of a date. Its rows then seem to be far apart, at an unusual interval. */
+function mayBeCounter(timesMs: readonly number[], { pace }: TimeContext): boolean {
+	const stepS = Math.round(median(stepsOf(timesMs)) / 1_000);
+	if (pace === "fast") return stepS >= 1;
+	return stepS > 1 && !LOGGER_STEPS_S.includes(stepS) && stepS % 3_600 !== 0;
 }
 
 /** Handles numbers that are not Unix timestamps. They count as times only if the header identifies a time column. */
@@ -178,7 +187,7 @@ function countedTimes(numbers: readonly number[], context: TimeContext): TimeCel
 	const mayBeDays = numbers.every((value) => value >= SPREADSHEET.from && value < SPREADSHEET.to);
 	const stated = mayBeDays && DATE_NAME.test(name) ? "d" : unitOf(context);
 	const unit = stated ?? guessUnit(numbers, context.pace) ?? (mayBeDays ? "d" : "s");
-	const facts = { unit, ...(stated === undefined && { assumed: "unit" as const }) };
+	const facts = { unit, ...(stated === undefined && { assumed: "unit" as const, isGuess: true }) };
 	if (unit !== "d" || !mayBeDays) return { format: "elapsed", kind: "relative", ...facts };
 	return { format: "spreadsheet", kind: "local", ...facts };
 }

@@ -14,6 +14,8 @@ import {
 } from "@sensocto/formats";
 import { LIMITS, nameWithUnit, payloadProblem, phrase, SensoctoError } from "@sensocto/protocol";
 import { HISTORY } from "../../storage/history/history-limits.ts";
+import type { Overlap } from "../../storage/history/staging/separate-samples.ts";
+import { TIME_STEP_MS } from "../samples/sample-chunk.ts";
 import { type ImportedSignal, importedSignal } from "./imported-signal.ts";
 import type { BatchedSeries } from "./sample-batches.ts";
 import { continuationOf, type TargetSignal } from "./stored-signal.ts";
@@ -40,6 +42,8 @@ export interface StagedAttribute {
 	readonly described: ImportedSignal["described"];
 	/** Null if the file specifies the rate, or if the signal has none. */
 	readonly meter: Pick<RateMeter, "rateHz"> | null;
+	/** Set if one of its times may occur twice. */
+	overlap?: Overlap;
 }
 
 /** The data staged so far for one device. */
@@ -53,6 +57,7 @@ export interface StagedSensor {
 }
 
 interface Writer {
+	readonly attribute: StagedAttribute;
 	readonly meter: RateMeter | null;
 	readonly imported: ImportedSignal;
 	readonly sensor: StagedSensor;
@@ -108,7 +113,7 @@ export class ImportRun {
 			writer.meter?.add(block.times);
 			checkDepth(block, recording.name);
 			this.#checkBlock(writer, block);
-			const timed = this.#checkTimes(writer, block.times, recording.name);
+			const timed = this.#checkTimes(writer, block.times, recording);
 			this.samples += Math.min(timed, writer.imported.append(writer.series, block));
 		}
 	}
@@ -141,11 +146,12 @@ export class ImportRun {
 	 * Updates a sensor's time range from samples in any order, and adds a note if samples may be lost.
 	 * @returns The number of timestamps that the history can store.
 	 */
-	#checkTimes(writer: Writer, times: Float64Array, file: string): number {
+	#checkTimes(writer: Writer, times: Float64Array, { format, name: file }: Recording): number {
 		let { fromMs, toMs } = writer.sensor;
 		let { direction, lastMs } = writer;
 		let count = 0;
 		let isUnordered = false;
+		let hasRepeats = false;
 		for (let at = 0; at < times.length; at++) {
 			const time = times[at]!;
 			if (!isStorable(time)) continue;
@@ -154,6 +160,7 @@ export class ImportRun {
 			if (time > toMs) toMs = time;
 			const step = time > lastMs ? 1 : time < lastMs ? -1 : 0;
 			if (step * direction < 0) isUnordered = true;
+			if (Math.abs(time - lastMs) < TIME_STEP_MS) hasRepeats = true;
 			direction = step;
 			lastMs = time;
 		}
@@ -163,10 +170,10 @@ export class ImportRun {
 				phrase`${file} has timestamps outside the years 1 to 9999. These samples were skipped.`,
 			);
 		if (isUnordered)
-			this.reading.note(
-				"unordered",
-				phrase`${file} has timestamps that are out of order. They were sorted. Only one value per signal and timestamp is kept.`,
-			);
+			this.reading.note("unordered", phrase`${file} has timestamps that are out of order. They were sorted.`);
+		// Only line protocol states that a later value is a correction. Elsewhere, the clock may have been set back.
+		if (isUnordered || hasRepeats)
+			writer.attribute.overlap = /line protocol/i.test(format) ? "replace" : "separate";
 		Object.assign(writer.sensor, { fromMs, toMs });
 		Object.assign(writer, { direction, lastMs });
 		return count;
@@ -209,8 +216,10 @@ export class ImportRun {
 		const { samplingRateHz } = imported.described;
 		const meter =
 			block.signal.rateHz === null && samplingRateHz !== null ? new RateMeter(samplingRateHz) : null;
-		sensor.attributes.set(attributeId, { key: series.key, described: imported.described, meter });
+		const attribute = { key: series.key, described: imported.described, meter };
+		sensor.attributes.set(attributeId, attribute);
 		return {
+			attribute,
 			imported,
 			sensor,
 			series,

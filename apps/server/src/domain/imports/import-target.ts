@@ -84,9 +84,10 @@ export class ImportTargets {
 			visibility: person === null ? this.#context.unownedVisibility : "room",
 			lastMs: staged.toMs,
 			newId: this.#context.newId,
-			attributes: Array.from(staged.attributes, ([attributeId, { key, meter }]) => ({
+			attributes: Array.from(staged.attributes, ([attributeId, { key, meter, overlap }]) => ({
 				attributeId,
 				key,
+				overlap,
 				rateHz: meter?.rateHz ?? null,
 			})),
 		};

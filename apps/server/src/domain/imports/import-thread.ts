@@ -43,6 +43,8 @@ export interface Progress {
 export interface Parsed extends Progress {
 	readonly sensors: readonly StagedSensor[];
 	readonly recipe: Recipe;
+	/** A file whose start time was assumed, if there is one. */
+	readonly undatedFile: string | undefined;
 }
 
 /** The decisions and effects that remain on the main thread. */
@@ -113,7 +115,8 @@ async function parse(job: Job, calls: Blocking<Calls>): Promise<Parsed | null> {
 	batcher.flush();
 	for (const { name } of recordings.filter((_, index) => isImported[index]))
 		run.reading.note("already_imported", phrase`${name} was skipped because it has already been imported.`);
-	return { ...progress(), sensors: Array.from(run.sensors.values(), copyable), recipe: run.reading.recipe };
+	const { recipe, undatedFile } = run.reading;
+	return { ...progress(), sensors: Array.from(run.sensors.values(), copyable), recipe, undatedFile };
 }
 
 /** Replaces each rate meter by its result. */

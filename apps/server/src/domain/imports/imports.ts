@@ -261,10 +261,11 @@ export class Imports implements Worker {
 		const { log, replaced, targets } = this.#context;
 		const { files, who } = active;
 		const target = options.sensor && (await targets.find(who, options.sensor));
-		const old = await replaced.sensorsOf(who, await this.view(who, options.replace), files, target);
+		const old = await this.view(who, options.replace);
+		const sensorIds = await replaced.sensorsOf(who, old, files, target);
 		const done = await this.#import(active, options);
 		try {
-			await replaced.remove(who, old, done);
+			await replaced.remove(who, sensorIds, old, done);
 			return done;
 		} catch (err) {
 			log.warn({ err, import: active.id }, "failed to delete a replaced import");
@@ -400,14 +401,22 @@ export class Imports implements Worker {
 		await this.#context.removals.purgeReplaced(done.sensors.map(({ sensor_id }) => sensor_id));
 		await staged.adopt(
 			sensors.map(({ adopted }) => adopted),
-			(client, replaced) => {
-				done = { ...done, replaced };
+			(client, replaced, dropped) => {
+				if (replaced > 0 && parsed.undatedFile !== undefined) throw needsStart(parsed.undatedFile);
+				done = { ...done, replaced, samples: done.samples - dropped };
 				return store.add(client, done, fingerprints, options.recipeKey);
 			},
 		);
 		for (const { adopted } of sensors) await targets.reveal(active.who, adopted);
 		return done;
 	}
+}
+
+/** A guessed time never replaces a sample. */
+function needsStart(file: string): SensoctoError {
+	const received = phrase`no start time, and would replace samples of the sensor at the assumed one`;
+	const remedy = phrase`Specify its start time, or choose another sensor.`;
+	return new SensoctoError("unreadable_file", { file, received, remedy, needs: "start" });
 }
 
 function viewOf(active: ActiveImport): ImportView {

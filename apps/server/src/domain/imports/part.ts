@@ -8,6 +8,7 @@ import type { HistoryPart } from "../../storage/history/part.ts";
 import type { QuotasPart } from "../quotas/part.ts";
 import type { SensorIndexPart } from "../sensor-index/part.ts";
 import type { SensorsPart } from "../sensors/part.ts";
+import { notesCopier } from "./copy-notes.ts";
 import { ImportStore } from "./import-store.ts";
 import { ImportTargets } from "./import-target.ts";
 import { Imports } from "./imports.ts";
@@ -42,7 +43,12 @@ export function importsPart(
 		quotas: quotas.quotas,
 		admission: quotas.uploads,
 		store,
-		replaced: new ReplacedImports({ ...sensorIndex, removals: sensors.removals, store }),
+		replaced: new ReplacedImports({
+			...sensorIndex,
+			copyNotes: notesCopier(database.ref, newId),
+			removals: sensors.removals,
+			store,
+		}),
 		targets: new ImportTargets({
 			...sensorIndex,
 			newId,

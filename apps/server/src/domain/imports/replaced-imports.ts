@@ -5,10 +5,12 @@ import type { DisplaySettingsStore } from "../sensor-index/display-settings.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
 import type { SensorRecord } from "../sensor-index/sensor-record.ts";
 import type { SensorRemovals } from "../sensors/removal/sensor-removals.ts";
+import type { CopyNotes } from "./copy-notes.ts";
 import type { ImportStore, StoredImport } from "./import-store.ts";
 
 /** Dependencies of {@link ReplacedImports}. */
 export interface ReplacedImportsContext {
+	readonly copyNotes: CopyNotes;
 	readonly given: Pick<DisplaySettingsStore, "update">;
 	readonly ownership: Pick<Ownership, "resource">;
 	readonly removals: Pick<SensorRemovals, "find" | "reload" | "removeSensor" | "stored">;
@@ -56,9 +58,15 @@ export class ReplacedImports {
 		return ids;
 	}
 
-	/** Deletes the sensors, except those that belong to the new import. Their successors get their names and colours. */
-	async remove(who: Identity, sensorIds: readonly string[], { sensors }: StoredImport): Promise<void> {
-		const { removals } = this.#context;
+	/** Deletes the sensors, except those that belong to the new import. Their successors get their labels, notes and corrections. */
+	async remove(
+		who: Identity,
+		sensorIds: readonly string[],
+		old: Pick<StoredImport, "samples" | "sensors">,
+		done: StoredImport,
+	): Promise<void> {
+		const { copyNotes, removals } = this.#context;
+		const { sensors } = done;
 		const kept = new Set(sensors.map(({ sensor_id }) => sensor_id));
 		const replaced = await removals.stored(sensorIds.filter((id) => !kept.has(id)));
 		for (const { name, sensorId } of replaced) {
@@ -66,6 +74,9 @@ export class ReplacedImports {
 			const namesakes = sensors.filter(({ sensor_name }) => sensor_name === name);
 			const isUnique = namesakes.length === 1 && replaced.filter((each) => each.name === name).length === 1;
 			if (isUnique) await this.#copyLabels(record, namesakes[0]!);
+			const before = old.sensors.find(({ sensor_id }) => sensor_id === sensorId)!;
+			const place = old.sensors.filter(({ sensor_name }) => sensor_name === name).indexOf(before);
+			await copyNotes(before, namesakes[place] ?? namesakes[0] ?? sensors[0]!, old.samples === done.samples);
 			await removals.removeSensor(record, who.kind === "user" ? who.id : null);
 		}
 	}

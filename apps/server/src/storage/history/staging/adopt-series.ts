@@ -6,6 +6,7 @@ import { onlyUuids } from "../../../infrastructure/database/uuid-v7.ts";
 import type { FetchFile } from "../files/restore-day.ts";
 import { addPoints } from "../removal/join-series.ts";
 import { listSensorTypes, storable } from "../write/describe-sensors.ts";
+import { type Overlap, resolveOverlaps } from "./separate-samples.ts";
 
 /** A sensor that receives staged samples. */
 export interface AdoptedSensor {
@@ -30,6 +31,8 @@ export interface AdoptedSensor {
 		readonly attributeId: string;
 		/** Replaces the rate with which the series was staged, if the attribute is new. */
 		readonly rateHz?: number | null;
+		/** Set if the series may have several samples with one time. */
+		readonly overlap?: Overlap | undefined;
 	}[];
 }
 
@@ -38,8 +41,11 @@ interface Dependencies {
 	readonly obtain: FetchFile;
 }
 
-/** Runs in the transaction of an adoption. `replaced` counts the stored samples that have got other values. */
-export type AfterAdoption = (client: pg.ClientBase, replaced: number) => Promise<void>;
+/**
+ * Runs in the transaction of an adoption. `replaced` counts the stored samples that have got other values, and `dropped`
+ * the staged ones that another staged sample has made redundant.
+ */
+export type AfterAdoption = (client: pg.ClientBase, replaced: number, dropped: number) => Promise<void>;
 
 /** Transfers staged series to their target sensors and deletes the staging sensors, in one transaction. */
 export async function adoptSeries(
@@ -56,17 +62,19 @@ export async function adoptSeries(
 		);
 		const staged = new Map(rows.map(({ key, series_id }) => [key, series_id]));
 		let replaced = 0;
+		let dropped = 0;
 		for (const sensor of sensors) {
 			const rowId = await sensorRow(client, sensor);
-			for (const { attributeId, key, rateHz = null } of sensor.attributes) {
+			for (const { attributeId, key, overlap, rateHz = null } of sensor.attributes) {
 				const series = staged.get(key);
 				// A series without samples was never stored.
-				if (series !== undefined)
-					replaced += await adoptOne(client, { attributeId, obtain, rateHz, rowId, series });
+				if (series === undefined) continue;
+				if (overlap !== undefined) dropped += await resolveOverlaps(client, series, overlap);
+				replaced += await adoptOne(client, { attributeId, obtain, rateHz, rowId, series });
 			}
 		}
 		await client.query("delete from sensors where external_id = any($1::text[])", [stagingIds]);
-		await also(client, replaced);
+		await also(client, replaced, dropped);
 	});
 }
 

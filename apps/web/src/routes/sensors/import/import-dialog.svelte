@@ -87,8 +87,8 @@ function chosen({ currentTarget }: Event): void {
 			{/if}
 			{#if run.replaced}
 				<p data-testid="replace-warning">
-					New sensors replace those of the earlier import, and keep their names and colours. Rooms, alarms,
-					links, annotations and corrections are not copied, so you must share the new sensors again.
+					New sensors replace those of the earlier import, and keep their names, colours, notes and beat
+					corrections. Rooms, alarms and links are not copied, so you must share the new sensors again.
 				</p>
 			{/if}
 			{#if run.remembered}
