@@ -18,8 +18,8 @@ describe("readAttributes", () => {
 
 	it("reads an array of ids and infers their types", () => {
 		expect(readAttributes(["hr", "custom"])).toEqual({
-			hr: { attribute_id: "hr", attribute_type: "heartrate", ...unstated },
-			custom: { attribute_id: "custom", attribute_type: "numeric", ...unstated },
+			hr: { attribute_id: "hr", attribute_type: "heartrate", is_suggested: true, ...unstated },
+			custom: { attribute_id: "custom", attribute_type: "numeric", is_suggested: true, ...unstated },
 		});
 	});
 
@@ -35,12 +35,13 @@ describe("readAttributes", () => {
 			ecg: {
 				attribute_id: "ecg",
 				attribute_type: "ecg",
+				is_suggested: true,
 				sampling_rate: 250,
 				sampling_rate_stated: true,
 				unit: "mV",
 				display_name: "Lead II",
 			},
-			raw: { attribute_id: "raw", attribute_type: "numeric", ...unstated },
+			raw: { attribute_id: "raw", attribute_type: "numeric", is_suggested: true, ...unstated },
 		});
 	});
 
@@ -78,6 +79,7 @@ describe("inferredAttribute", () => {
 		expect(inferredAttribute("x1", { level: 5, charging: "no" })).toEqual({
 			attribute_id: "x1",
 			attribute_type: "battery",
+			is_suggested: true,
 			...unstated,
 		});
 	});

@@ -70,6 +70,7 @@ describe("readSensorJoin", () => {
 				hr: {
 					attribute_id: "hr",
 					attribute_type: "heartrate",
+					is_suggested: true,
 					sampling_rate: 1,
 					sampling_rate_stated: false,
 				},

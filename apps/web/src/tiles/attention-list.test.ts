@@ -9,7 +9,7 @@ function sensor(more: Partial<SensorSummary>, lastAge = 100, battery?: number): 
 		attribute_id: id,
 		attribute_type: id,
 		display_name: null,
-		unit: null,
+		unit: id === "battery" ? "%" : null,
 		sampling_rate: 1,
 		interval_ms: 1000,
 		provenance: "real" as const,

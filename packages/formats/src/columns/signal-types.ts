@@ -179,7 +179,9 @@ export class SignalSuggestions {
 		// Beat intervals get their type later, together with their order and scale.
 		const named = isUntitled || BEAT_NAME.test(name) ? undefined : suggestColumn(name, sample).type;
 		const bare = stated === null ? splitName(name).bare : name;
-		if (signal.unit === null && !signal.attributeId && contradicts(named ?? name, values)) {
+		// A listed quantity with several units has no range to compare with.
+		const hasRange = named !== undefined || findAttributeType(name)?.hasOneUnit === true;
+		if (signal.unit === null && !signal.attributeId && hasRange && contradicts(named ?? name, values)) {
 			this.#reading.note("type_assumed", phrase`${file}: the values of "${name}" do not fit its name.`);
 			// People also call the raw signal of a heart rate sensor "heart rate".
 			const raw = findAttributeType(named ?? name)?.type === "heartrate" ? ofFile(file) : undefined;

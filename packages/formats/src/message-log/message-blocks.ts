@@ -164,7 +164,7 @@ class MessageBlocks {
 		const isNumber = type !== STRUCTURED.type && numberIn(first) !== undefined;
 		const signal = {
 			name,
-			unit: unit || (unitByValue(first) ?? null),
+			unit: (isNumber && (unit || unitByValue(first))) || null,
 			rateHz: null,
 			...(isNumber && type && { type }),
 		};

@@ -1,5 +1,6 @@
 import {
 	type AttributeType,
+	attributeType,
 	describeReceived,
 	inferredAttribute,
 	isRecord,
@@ -372,15 +373,14 @@ export class Flattener {
 		const type = named
 			? typeByValue(named, value)
 			: typeOfAttribute(inferredAttribute(scope.position.key, value));
-		if (type === STRUCTURED || hasField(value, isSecret)) return undefined;
-		if (type.type === "geolocation" && isOffGlobe(value)) {
+		if (isOffGlobe(value) && (named ?? attributeType(scope.position.key, value)).type === "geolocation") {
 			const { name } = scope.position;
 			scope.sensor.misfit(
 				name,
 				phrase`"${name}" is no position in degrees, so its numbers are separate signals.`,
 			);
-			return undefined;
 		}
+		if (type === STRUCTURED || hasField(value, isSecret)) return undefined;
 		const hasGroups = isRecord(value) && Object.values(value).some(isRecord);
 		return hasGroups && type.shape !== "structured" && type.type !== "imu" ? undefined : type;
 	}

@@ -1,4 +1,11 @@
-import { inferAttributeType, isRecord, type JsonRecord, LIMITS, roundedTimestamp } from "@sensocto/protocol";
+import {
+	inferAttributeType,
+	isRecord,
+	type JsonRecord,
+	LIMITS,
+	roundedTimestamp,
+	unitSymbol,
+} from "@sensocto/protocol";
 import { isSecret } from "../recipe/names.ts";
 import type { Readings, SensorReadings } from "./readings.ts";
 
@@ -48,7 +55,7 @@ export function readSenml(
 		const seconds = sum(base.bt, record.t);
 		const time = seconds >= ABSOLUTE_S ? seconds * 1_000 : message.arrived + seconds * 1_000;
 		const stated = text(record.u ?? base.bu);
-		const unit = UNITS.get(stated) ?? (stated || undefined);
+		const unit = UNITS.get(stated) ?? (unitSymbol(stated) || undefined);
 		const value =
 			typeof record.v === "number"
 				? sum(base.bv, record.v)

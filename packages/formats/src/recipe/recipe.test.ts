@@ -1,7 +1,6 @@
-import { DAY_MS, phraseText } from "@sensocto/protocol";
+import { DAY_MS } from "@sensocto/protocol";
 import { recipeSchema } from "@sensocto/protocol/schemas";
 import { expect, test } from "vitest";
-import { assumedUnits } from "../columns/assumed-units.ts";
 import { applyColumn, columnOf } from "./apply-column.ts";
 import { type CheckedSignal, check } from "./check.ts";
 
@@ -64,16 +63,4 @@ test("finds nothing in ordinary signals", () => {
 		signal("empty", []),
 	];
 	expect(check(signals, NOW)).toEqual([]);
-});
-
-test("reports only the uncertain units that a device's recipe does not state", () => {
-	const signals = [
-		{ field: "fridge", unit: "°C" },
-		{ field: "oven", unit: "°C" },
-		{ field: "pulse", unit: "bpm" },
-	];
-	const notes = assumedUnits(signals, { version: 1, columns: { oven: { unit: "°C" } } });
-	expect(notes.map((note) => phraseText(note))).toEqual([
-		expect.stringContaining('"fridge" is assumed to be in °C'),
-	]);
 });

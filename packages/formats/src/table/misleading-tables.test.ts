@@ -75,7 +75,7 @@ describe("signal types", () => {
 		["heartrate.csv", "Value", 5_000, 900, undefined],
 		["respiration.csv", "Amplitude", 4_000, 100, undefined],
 		["ecg.csv", "heartrate", 2, 500, "ecg"],
-		["ecg.csv", "temperature", 2, 2_500, "other_number"],
+		["ecg.csv", "temperature", 2, 2_500, undefined],
 		["t.csv", "heartrate", 2, 500, "other_number"],
 		["t.csv", "AVR", 8, 1, "ecg"],
 		["t.csv", "ECG Amplitude", 2, 1, "ecg"],
@@ -279,7 +279,7 @@ it("asks for the order of an ambiguous date after a time", async () => {
 it.each([1, 1_000])("reads and reports intervals with many missed beats, in units of %d ms", async (unit) => {
 	const intervals = rows(30, (at) => String([900, 4_500, 7_200][at % 3]! / unit));
 	const { messages, signals } = await read(["RR", ...intervals]);
-	expect(signals[0]!.signal).toMatchObject({ type: "rr", unit: "ms" });
+	expect(signals[0]!.signal).toMatchObject({ type: "rr", unit: null });
 	expect(signals[0]!.times.slice(0, 3)).toEqual([900, 5_400, 12_600]);
 	expect(messages).toContain("longer than 3 s");
 	await expect(read(intervals)).rejects.toThrow('header is "RR"');

@@ -100,7 +100,6 @@ describe("the rows and columns", () => {
 	});
 
 	it.each<[string, string, Choices]>([
-		["°C was assumed", column("temp", [70, 71]), { columns: { temp: { unit: "°F" } } }],
 		["stored as text", column("g", ["about 7 steps"]), { columns: { g: { type: "numeric" } } }],
 		["stored as text", `${T};a=1 b=2`, { rows: { split: "#2" } }],
 		["stored whole", column("g", ["[1,2,3]", "[4,5,6]"]), { rows: { split: "g" } }],

@@ -74,9 +74,9 @@ describe("intervals in evenly spaced rows", () => {
 		expect(signals[0]!.signal.type).toBe("other_number");
 	});
 
-	it("are converted from seconds if the user sets the type", async () => {
+	it("keep their numbers in seconds if the user sets the type", async () => {
 		const lines = ["time,x", "0,0.8", "0.5,0", "1,0.9"];
-		expect((await read(lines, { signals: { x: { type: "rr" } } })).values.x).toEqual([800, 900]);
+		expect((await read(lines, { signals: { x: { type: "rr" } } })).values.x).toEqual([0.8, 0.9]);
 	});
 });
 

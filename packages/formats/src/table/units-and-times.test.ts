@@ -63,8 +63,8 @@ describe("a position", () => {
 	});
 
 	it("leaves out an altitude that cannot be converted", async () => {
-		const { signals } = await read(dated("lat,lon,alt [yd]", "10,20,30"));
-		expect(signals).toEqual({ position: [null, 10, 20], alt: ["yd", 30] });
+		const { signals } = await read(dated("lat,lon,alt [hPa]", "10,20,30"));
+		expect(signals).toEqual({ position: [null, 10, 20], alt: ["hPa", 30] });
 	});
 
 	it("is stored as numbers if it is out of range, until the recipe has factors", async () => {

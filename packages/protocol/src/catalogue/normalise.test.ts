@@ -23,6 +23,11 @@ function sampleOf(type: AttributeType): fc.Arbitrary<Sample> {
 		case "vector":
 			return fc
 				.tuple(...type.fields.map(component))
+				.map((values) =>
+					values.map(
+						(value, at) => value % (type.fields[at]!.limit ?? Number.POSITIVE_INFINITY) || value * 0 + 0,
+					),
+				)
 				.filter((values) => type.emptyIsSample === true || values.some(Number.isFinite))
 				.map((values) => Float64Array.from(values));
 		case "structured":

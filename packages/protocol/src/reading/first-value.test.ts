@@ -30,6 +30,6 @@ describe("unitByValue", () => {
 	it("finds the unit in a separate key or after the number", () => {
 		expect(
 			[{ value: 1, unit: "F" }, "1013 mbar", { value: 1, uom: "widgets" }, 5, "warm"].map(unitByValue),
-		).toEqual([...["°F", "hPa", "widgets", undefined, undefined]]);
+		).toEqual([...["°F", "mbar", "widgets", undefined, undefined]]);
 	});
 });

@@ -8,7 +8,7 @@ import { ValueReader } from "./value-reader.ts";
 /** Reads values in order with one reader for the type, using its canonical unit or a declared one. */
 function read(name: string, unit: string | null, ...payloads: unknown[]): unknown[] {
 	const type = attributeType(name);
-	const reader = new ValueReader(type, unit ?? type.unit);
+	const reader = new ValueReader(type, { stated: unit ?? type.unit });
 	return payloads.map((payload) => {
 		const sample = reader.sample(payload);
 		return sample === undefined ? "refused" : present(type, sample);
@@ -73,19 +73,31 @@ describe("an attribute's values", () => {
 		]);
 	});
 
-	it("are rejected if their unit measures a different quantity", () => {
-		expect(read("temperature", null, { value: 5, unit: "hPa" }, "5 V")).toEqual(["refused", "refused"]);
+	it("belong in a further attribute if their unit cannot be converted", () => {
+		const reader = new ValueReader(attributeType("temperature"), { stated: "°C" });
+		expect(["hPa", "Grad"].map((unit) => reader.decide(unit).action)).toEqual(["separate", "separate"]);
+		expect(read("geolocation", null, { lat: 1, lon: 2, alt: "5 V" })).toEqual([
+			{ latitude: 1, longitude: 2 },
+		]);
 	});
 
-	it("are converted to percent if they can only be fractions, or if the device has sent fractions", () => {
-		expect(read("spo2", null, 0.97, 1, 98, 0.5)).toEqual([97, 100, 98, 50]);
-		const levels = (...values: unknown[]) =>
-			read("battery", null, ...values).map((level) => (level as { level: number }).level);
-		expect(levels(0.83, { level: 0.57 }, 1, 0)).toEqual([83, 57, 100, 0]);
-		expect(levels(1, 83, 0.5)).toEqual([1, 83, 0.5]);
-		expect(read("humidity", null, 0.61, 61, 0.9)).toEqual([61, 61, 0.9]);
-		expect(read("cpu", null, 0.83)).toEqual([0.83]);
-		expect(read("spo2", "ratio", 0.97)).toEqual([0.97]);
+	it("are never rescaled because of their size", () => {
+		expect(read("spo2", null, 0.97, 1, 98)).toEqual([0.97, 1, 98]);
+		expect(read("battery", null, 0.79, { level: 0.57 })).toEqual([{ level: 0.79 }, { level: 0.57 }]);
+		expect(read("humidity", null, 0.61, { value: 0.61, unit: "ratio" })).toEqual([0.61, 61]);
+	});
+
+	it("are no position if a coordinate is out of range", () => {
+		const positions = [
+			{ lat: 90.5, lon: 8 },
+			{ lat: 47, lon: 4e7 },
+			{ lat: -90, lon: 359 },
+		];
+		expect(read("gps", null, ...positions)).toEqual([
+			"refused",
+			"refused",
+			{ latitude: -90, longitude: 359 },
+		]);
 	});
 
 	it("are unknown if the device sends a sentinel value", () => {
@@ -121,7 +133,9 @@ describe("an attribute's values", () => {
 				units,
 				fc.array(value, { minLength: 1, maxLength: 5 }),
 				(type, unit, values) => {
-					const [bare, asText, inObject] = [1, 2, 3].map(() => new ValueReader(type, unit ?? type.unit));
+					const [bare, asText, inObject] = [1, 2, 3].map(
+						() => new ValueReader(type, { stated: unit ?? type.unit }),
+					);
 					for (const each of values) {
 						const number = bare!.number(each);
 						expect(asText!.sample(String(each))).toBe(number);

@@ -23,6 +23,15 @@ describe("convertUnit", () => {
 		[57.29577951308232, "°", "rad", 1],
 		[5, "mS", "µS", 5_000],
 		[2, "lbs", "kg", 0.90718474],
+		[12.5, "in", "m", 0.3175],
+		[1.25, "atm", "hPa", 1266.5625],
+		[418.4, "kJ", "kcal", 100],
+		[2, "MiB", "kB", 2097.152],
+		[2, "in/h", "mm/h", 50.8],
+		[2, "yd/s", "kn", 3.55490280778],
+		[5, "mg/L", "g/m^3", 5],
+		[2, "mM", "µmol/L", 2_000],
+		[235, "0.1°C", "°F", 74.3],
 	])("%f %s in %s", (value, from, to, expected) => {
 		expect(convertUnit(value, from, to)).toBe(expected);
 	});
@@ -35,12 +44,20 @@ describe("convertUnit", () => {
 		expect(convertUnit(1, "°C", "hPa")).toBeUndefined();
 		expect(relateUnits("°C", "hPa")).toBe("different");
 		expect(relateUnits("furlong", "m")).toBeUndefined();
+		expect([relateUnits("MB", "hPa"), relateUnits("gal", "L")]).toEqual(["different", "different"]);
 	});
 
 	it("distinguishes a time from a conductance that differs only in case", () => {
 		expect(convertUnit(1, "µs", "ms")).toBe(0.001);
 		expect(unitSymbol("µS")).toBe("µS");
-		expect(unitSymbol("MS")).toBe("ms");
+		expect(["MS", "MB", "mb", "mM", "kN", "KWH"].map(unitSymbol)).toEqual([
+			"MS",
+			"MB",
+			"mb",
+			"mM",
+			"kN",
+			"kWh",
+		]);
 	});
 
 	it("returns a unit's symbol, or the input for an unknown unit", () => {

@@ -1,16 +1,19 @@
+import { readAttributes } from "@sensocto/protocol";
 import { describe, expect, it } from "vitest";
 import type { Allocation } from "../../bio/wires.ts";
 import { at, liveSensors, TestDevice } from "../sensors/testing/live-sensors.ts";
 import { deviceCap } from "./device-battery.ts";
 import { streamOf } from "./streams-demand.ts";
 
+const PERCENT = readAttributes({ battery: { unit: "%" } });
+
 describe("a device's own battery", () => {
 	it.each([
 		["n/a", null],
 		[null, null],
 		[0, null],
-		[0.85, null],
-		[1, null],
+		[0.85, "low"],
+		[1, "low"],
 		[2, "low"],
 		[15, "low"],
 		[16, "medium"],
@@ -24,16 +27,23 @@ describe("a device's own battery", () => {
 		[{ charging: false }, null],
 	] as const)("reported as %j gives the cap %s", async (payload, cap) => {
 		const { join } = await liveSensors();
-		const record = await join("s", new TestDevice());
+		const record = await join("s", new TestDevice(), PERCENT);
 		expect(deviceCap(record)).toBe(null);
 		record.sensor!.ingest([at("battery", payload, 1)], 0);
 		expect(deviceCap(record)).toBe(cap);
 	});
 
+	it("sets no cap without a unit, because the number may be a voltage", async () => {
+		const { join } = await liveSensors();
+		const record = await join("s", new TestDevice());
+		record.sensor!.ingest([at("battery", 3.7, 1)], 0);
+		expect(deviceCap(record)).toBe(null);
+	});
+
 	it("caps the level sent to the device and gives the reason, without lowering the sensor's attention", async () => {
 		const { attention, clock, join } = await liveSensors();
 		const [device, other] = [new TestDevice(), new TestDevice()];
-		const record = await join("s", device);
+		const record = await join("s", device, PERCENT);
 		await join("other", other);
 		const pacing = () => {
 			const { attention_level, reason, recommended_batch_size, recommended_batch_window } =
@@ -56,7 +66,7 @@ describe("a device's own battery", () => {
 	it("does not raise an unwatched sensor's level, and stops capping when its attribute is removed", async () => {
 		const { attention, join } = await liveSensors();
 		const device = new TestDevice();
-		const record = await join("s", device);
+		const record = await join("s", device, PERCENT);
 		record.sensor!.ingest([at("battery", 9, 1)], 0);
 		expect(device.configs.map(({ reason }) => reason)).toEqual([["not being viewed"]]);
 		record.sensor!.signals.unregister("battery");
@@ -67,7 +77,7 @@ describe("a device's own battery", () => {
 	it("never pauses a sensor that is being viewed", async () => {
 		const { attention, clock, join, wires } = await liveSensors();
 		const device = new TestDevice();
-		const record = await join("s", device);
+		const record = await join("s", device, PERCENT);
 		attention.add("s", "ecg", "focus");
 		record.sensor!.ingest([at("battery", 9, 1)], 0);
 		await clock.advance(250);
@@ -98,7 +108,7 @@ describe("a device's own battery", () => {
 	it("caps the sensor's claim on the budget and the window that it is granted", async () => {
 		const { attention, clock, join, wires } = await liveSensors();
 		const device = new TestDevice();
-		const record = await join("s", device);
+		const record = await join("s", device, PERCENT);
 		record.sensor!.ingest([at("battery", 25, 1)], 0);
 		attention.granted.novelty("s", "ecg", 60_000);
 		expect(streamOf(record, attention)).toMatchObject({ level: "medium", without: { level: "none" } });

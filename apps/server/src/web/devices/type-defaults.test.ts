@@ -73,7 +73,7 @@ it("leaves an attribute as it is when the type is defined later", async () => {
 	rig.disconnect();
 	rig.wait(1_000);
 	await send(rig, "temperature", 21);
-	expect(shown(rig, "temperature")).toEqual([null, "°C", 21, undefined]);
+	expect(shown(rig, "temperature")).toEqual([null, null, 21, undefined]);
 });
 
 const STORED = {
@@ -93,7 +93,7 @@ const STORED = {
 
 it.each([
 	["has loaded them", async () => [STORED], [null, "°F"]],
-	["cannot load them", () => Promise.reject(new Error("outage")), [null, "°C"]],
+	["cannot load them", () => Promise.reject(new Error("outage")), [null, null]],
 ])(
 	"never relabels the stored attributes of an evicted sensor, if the server %s",
 	async (_case, find, units) => {

@@ -33,17 +33,16 @@ it("keeps a number plain in a signal that began with a word", async () => {
 describe("a value in another unit", () => {
 	it.each([
 		["L", "gal"],
-		["MB", "GiB"],
+		["MB", "hPa"],
 		["EUR", "USD"],
 		["kWh", "W"],
-		["GB", "MB"],
-	])("is stored apart and reported after %s has become %s", async (first, later) => {
+		["°C", "Grad"],
+	])("is stored apart after %s has become %s", async (first, later) => {
 		const device = new TestDevice();
 		expect(await sent("/write", [entity(1, first), entity(2, later), entity(3, first)], device)).toEqual([
 			`value ${first} [1,3]`,
 			`value_in_${later} ${later} [2]`,
 		]);
-		expect(device.misfits).toEqual([expect.stringContaining(`are stored in "value in ${later}"`)]);
 	});
 
 	it.each([
@@ -51,25 +50,15 @@ describe("a value in another unit", () => {
 		["load", "W", "Watts"],
 		["flow", "L/min", "litres per minute"],
 		["light", "lux", "lx"],
-		["temperature", "°C", "Grad"],
 		["hr", "bpm", "count/min"],
 	])("stays in %s if %s is spelled %s", async (name, ...units) => {
 		const bodies = units.map((unit) => ({ [name]: { value: 60, unit } }));
 		expect(await sent("/a", bodies)).toEqual([`${name} ${units[0]} [60,60]`]);
 	});
 
-	it("is reported to the alarms of its signal, unless a later value of the message fits", async () => {
-		const device = new TestDevice();
-		const row = (unit, at) => ({ time: 1_799_999_000 + at, water: { value: 5, unit } });
-		await sent("/a", [["L", "gal", "L"].map(row)], device);
-		expect(device.bypassed).toEqual([]);
-		await sent("/a", [row("gal", 3)], device);
-		expect(device.bypassed).toEqual(["water"]);
-	});
-
 	it("is stored apart within one message", async () => {
-		const rows = ["ppm", "ppb"].map((unit, at) => ({ time: 1_800_000_000 + at, gas: { value: at, unit } }));
-		expect(await sent("/a", [rows])).toEqual(["gas ppm [0]", "gas_in_ppb ppb [1]"]);
+		const rows = ["ppm", "mg/m³"].map((unit, at) => ({ time: 1_800_000_000 + at, gas: { value: at, unit } }));
+		expect(await sent("/a", [rows])).toEqual(["gas ppm [0]", "gas_in_mg_m3 mg/m³ [1]"]);
 	});
 
 	it("is stored apart if an entity with a known type changes to any other unit", async () => {
@@ -108,10 +97,9 @@ describe("a value in another unit", () => {
 		expect(signal).toMatch(/km\/h \[36,9.144\]|m\/s \[10,2.54\]/);
 	});
 
-	it("is reported if its unknown unit is read as the default", async () => {
+	it("keeps an unknown unit as its text", async () => {
 		const device = new TestDevice();
-		expect(await sent("/a", [{ temp: { value: 20, unit: "Ré" } }], device)).toEqual(["temp °C [20]"]);
-		expect(device.misfits).toEqual([expect.stringContaining("unknown unit Ré")]);
+		expect(await sent("/a", [{ temp: { value: 20, unit: "Ré" } }], device)).toEqual(["temp Ré [20]"]);
 	});
 
 	it("is converted to the unit with which the owner has corrected an assumed one", async () => {
@@ -168,7 +156,6 @@ describe("an announcement of another unit", () => {
 			`meter ${first} [500,501]`,
 			`meter_in_${later} ${later} [900,901]`,
 		]);
-		expect(device.misfits).toEqual(Array(2).fill(expect.stringContaining("cannot be converted")));
 	});
 
 	it("converts the values if the type changes too", async () => {
@@ -179,11 +166,10 @@ describe("an announcement of another unit", () => {
 		expect(await announced("probe", reports, new TestDevice())).toEqual(["probe °F [68,86]"]);
 	});
 
-	it("reports that it replaces a unit that may have been assumed", async () => {
+	it("labels a signal that has no unit", async () => {
 		const device = new TestDevice();
 		await device.send("e/sensor/humidity/state", "9");
 		expect(await announced("humidity", [["g/m³", 10]], device)).toEqual(["humidity g/m³ [9,10]"]);
-		expect(device.misfits).toEqual([expect.stringContaining("relabelled from % to the announced g/m³")]);
 	});
 });
 

@@ -1,36 +1,28 @@
 import { unitInName } from "@sensocto/formats/messages";
 import { expect, it } from "vitest";
 import { readPayload } from "./read-payload.ts";
+import { TestDevice } from "./testing/test-device.ts";
 import { emptyMessage, listValues } from "./testing.ts";
 
 function read(payload: unknown, known?: Parameters<typeof emptyMessage>[0]) {
 	const message = emptyMessage(known);
 	readPayload(JSON.stringify(payload), message, { sensorId: "s" });
-	const retyped = message
-		.sensor("s")
-		.events()
-		.flatMap(({ payload: event }) => {
-			const { attribute_id, metadata } = event as {
-				attribute_id: string;
-				metadata?: { attribute_type: string };
-			};
-			return metadata?.attribute_type === "other_number" ? attribute_id : [];
-		});
-	return {
-		values: listValues(message).map((each) => each.slice(2)),
-		retyped,
-		unitless: [...message.unitless],
-	};
+	return { values: listValues(message).map((each) => each.slice(2)) };
 }
 
 it.each(
 	Object.entries({
-		"°C": ["tempc", "TempC_probe", "flow_temperature_c", "setpoint_C", "temperature_1_C", "tC"],
+		"°C": ["tempc", "TempC_probe", "flow_temperature_c", "setpoint_C", "temperature_1_C"],
 		"°F": ["outTemp_F", "temp2f", "Temperature (°F)"],
 		hPa: ["pressure_hPa", "baro_mb"],
-		V: ["V", "BatV", "supercap_V", "voltage_v", "battery_volts"],
+		V: ["BatV", "supercap_V", "voltage_v", "battery_volts"],
 		mV: ["battery_mV", "batteryMv"],
 		W: ["power1_W"],
+		mW: ["power_mW", "Load (mW)"],
+		MWh: ["energy_MWh"],
+		MB: ["ram_MB", "disk_free_mb"],
+		kN: ["force_kN"],
+		"mg/m³": ["dust (mg/m³)"],
 		A: ["current_A"],
 		kWh: ["energy_kWh", "total_kwh_2"],
 		"km/h": ["wind_avg_km_h", "Speed (km/h)"],
@@ -57,7 +49,8 @@ it("finds no unit in a phase, an axis or an ordinary word", () => {
 		"W",
 		"quat_w",
 		"phase_c",
-		"power_mW",
+		"Temp (in)",
+		"Speed (min)",
 		"temp_in",
 		"attempts",
 		"UV",
@@ -97,8 +90,8 @@ it.each([
 	[{ temp: 21, temp_display_unit: "F" }, ["temp=21"]],
 	[{ battery: { V: 3.1 } }, ["battery_V=3.1 V"]],
 	[{ temp: { V: 20 } }, ["temp=20"]],
-	[{ battery: { value: 3.1, unit: "V" } }, ["battery_volts=3.1 V"]],
-	[{ battery: 3100, battery_unit: "mV" }, ["battery_volts=3100 mV"]],
+	[{ battery: { value: 3.1, unit: "V" } }, ["battery=3.1 V"]],
+	[{ battery: 3100, battery_unit: "mV" }, ["battery=3100 mV"]],
 	[
 		[
 			{ temp: 1, unit: "C" },
@@ -110,39 +103,23 @@ it.each([
 	expect(read(payload).values).toEqual(expect.arrayContaining(expected));
 });
 
-it("drops a name's type if the device states a unit of another quantity", () => {
-	expect(read({ light: { value: 40, unit: "%" }, pressure: "2 bar" })).toMatchObject({
-		retyped: ["light"],
-		unitless: [],
-	});
-});
-
-it("stores a new signal without a unit if its default is doubtful", () => {
-	const doubtful = { pressure: 99_000, battery: 2_900, temp: 2_150, distance: 87, speed: null };
-	expect(read(doubtful)).toMatchObject({ retyped: Object.keys(doubtful), unitless: Object.keys(doubtful) });
-	const usual = {
-		pressure: 990,
-		battery: 255,
-		temp: -127,
-		humidity: 100.4,
-		heartrate: 400,
-		ecg: 2_048,
-		illuminance: 5,
-	};
-	expect(read(usual).retyped).toEqual([]);
-	expect(read({ distance: 87 }, { "s distance": ["distance"] }).retyped).toEqual([]);
-});
-
 it.each([
-	[{ temp: 71, humidity: 40 }, ["temp"]],
-	[{ temp: 41, wind_mph: 3 }, ["temp"]],
-	[{ temp: 21, humidity: 0.4 }, ["humidity"]],
-	[{ temp: 98.2, hr: 64 }, ["temp"]],
-	[{ temp: 64, sg: 1.02 }, ["temp"]],
-	[{ temp: 18, sg: 1.02 }, []],
-	[{ temp: 71, load: 40 }, []],
-	[{ cpu_temperature: 71, humidity: 40 }, []],
-	[{ temp: 71, humidity: 40, unit: "C" }, []],
-])("doubts a default unit in %j only if the message speaks against it", (payload, unitless) => {
-	expect(read(payload).unitless).toEqual(unitless);
-});
+	[{ light: { value: 40, unit: "%" } }, "other_number", "%"],
+	[{ memory: "512 MB" }, "other_number", "MB"],
+	[{ battery: "3.7 V" }, "other_number", "V"],
+	[{ pressure: "2 bar" }, "pressure", "bar"],
+	[{ temp_f: 70 }, "temperature", "°F"],
+	[{ temp: 72.5 }, "temperature", null],
+	[{ battery: 3.7 }, "battery", null],
+	[{ ecg: 2_048 }, "ecg", null],
+	[{ heartrate: 60 }, "heartrate", "bpm"],
+	[{ breathing_rate: "12 bpm" }, "breathing_rate", "/min"],
+	[{ "VO2/kg": 40 }, "numeric", null],
+])(
+	"gives a new signal only the unit that %j states, and a type that fits it",
+	async (payload, type, unit) => {
+		const device = new TestDevice();
+		await device.send("/a", payload);
+		expect(device.signals.map((signal) => signal.slice(2, 4))).toEqual([[type, unit]]);
+	},
+);

@@ -17,7 +17,7 @@ describe("the lines of Home Assistant", () => {
 		["kWh", "value=4", ["value kWh 4"]],
 		["°F", "value=72", ["value °F 72"]],
 		["MB", "value=4", ["value MB 4"]],
-		["EUR\\ /\\ kWh", "value=4", ["value EUR / kWh 4"]],
+		["EUR\\ /\\ kWh", "value=4", ["value EUR/kWh 4"]],
 		["state", "value=4", ["value null 4"]],
 		["climate.x", "value=4", ["value null 4"]],
 		["climate.x", 'unit_of_measurement_str="W",value=4', ["value W 4"]],
@@ -35,17 +35,16 @@ describe("the lines of Home Assistant", () => {
 		expect(await written(lines)).toEqual(["temperature °C 21,20,25"]);
 	});
 
-	it("reports a unit that an earlier release has wrongly assumed, and changes neither it nor the numbers", async () => {
+	it("converts values to the unit that a stored signal has", async () => {
 		const device = new TestDevice({ recipe: OLD }, [["a.x/climate/x", "temperature", "temperature", "°C"]]);
-		expect(await written([thermostat(68, "°F"), thermostat(70, "°F")], device)).toEqual([
-			"temperature °C 68,70",
+		expect(await written([thermostat(68, "°F"), thermostat(77, "°F")], device)).toEqual([
+			"temperature °C 20,25",
 		]);
-		expect(device.misfits).toEqual(Array(2).fill(expect.stringContaining("the device states °F")));
 	});
 
 	it.each([
 		[{ recipe: OLD }, "value kWh 4"],
-		[{ recipe: OLD, given: new Map([["value", { unit: "Wh" }]]) }, "value null 4"],
+		[{ recipe: OLD, given: new Map([["value", { unit: "Wh" }]]) }, "value null 4000"],
 		[{ recipe: { ...OLD, columns: { value: { factor: 1_000 } } } }, "value null 4000"],
 	])("adds a missing unit, unless the owner has decided it: %#", async (setup, signal) => {
 		const device = new TestDevice(setup, [["kWh/climate/x", "value", "numeric", null]]);

@@ -113,8 +113,6 @@ describe("Inbox", () => {
 		});
 		expect(read('{"distance":870,"a":1}')).toEqual(["s a=1", "s distance=87 cm"]);
 		expect(listed()).toEqual([]);
-		read('{"distance":870}', asPayload, { sender: OPEN });
-		expect(listed(null)).toMatchObject([{ unitless: "distance", fields: [{ path: "$.distance" }] }]);
 	});
 
 	it("accepts an unreadable message if a mapping of its sender applies, unless it is empty", () => {

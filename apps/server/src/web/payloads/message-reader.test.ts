@@ -81,7 +81,7 @@ it.each<[string, Message[], string]>([
 		],
 		'"count":2',
 	],
-	["a mapped field", [["mapped", '{"a":{"b":5}}', MQTT]], '"x":{"value":10,"unit":"%"}'],
+	["a mapped field", [["mapped", '{"a":{"b":5}}', MQTT]], '"x":10'],
 	["a retained message", [["sensocto/s/temperature", "21", MQTT]], '"isRepeated":true'],
 	[
 		"an announced entity",

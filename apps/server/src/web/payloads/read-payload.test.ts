@@ -67,7 +67,7 @@ it.each([
 		"s rooms_in_co2=5; s rooms_out_co2=4",
 	],
 	[{ air: { abs: "990 hPa", band: "868M" } }, 's air_abs="990 hPa"'],
-	[{ sun: "13.4 W/m2" }, "s sun=13.4 W/m2"],
+	[{ sun: "13.4 W/m2" }, 's sun="13.4 W/m2"'],
 ])("finds the names, times and units in %j", (payload, expected) => {
 	expect(values(payload)).toBe(expected);
 });
@@ -153,7 +153,7 @@ describe("nested readings", () => {
 		);
 		expect(events(payload)[0]?.payload).toMatchObject({
 			attribute_id: "air_temperature",
-			metadata: { attribute_type: "temperature" },
+			metadata: { suggested_type: "temperature" },
 		});
 	});
 
@@ -210,14 +210,14 @@ it("an identifier that a number would round is stored as text", () => {
 	const [registration] = events({ sim: "89000000000000000001" });
 	expect(registration?.payload).toMatchObject({
 		attribute_id: "sim",
-		metadata: { attribute_type: "structured" },
+		metadata: { suggested_type: "structured" },
 	});
 	expect(events({ count: "8900" })).toHaveLength(1);
 });
 
 it("a known position keeps its longitude under the name `long`", () => {
 	const type = findAttributeType("geolocation")!;
-	expect(valueReader(type, null).sample({ lat: 1, long: 2 })).toContain(2);
+	expect(valueReader(type, { stated: null }).sample({ lat: 1, long: 2 })).toContain(2);
 });
 
 describe("records that name their subject", () => {

@@ -102,7 +102,7 @@ describe.each(["/s", "sensocto/s"])("a recipe on %s", (topic) => {
 		[{ time: { fields: ["w"], format: "unix" } }, { w: `Date(${NOW - 5_000}-0400)`, a: 1 }, ["s a=1 @-5"]],
 		[{ rows: { split: "t" } }, { t: "120/80" }, ["s t_1=120 @0", "s t_2=80 @0"]],
 		[{ rows: { split: "t" } }, { t: "on,1,air co2=5" }, ["s air_co2=5 @0", "s t_1=on @0", "s t_2=1 @0"]],
-		[{ columns: { temp: { missing: ["err"] } } }, { temp: "err" }, ["s temp=null°C @0"]],
+		[{ columns: { temp: { missing: ["err"] } } }, { temp: "err" }, ["s temp=null @0"]],
 		[{ rows: { split: "value" } }, "7;8", ["s value_1=7 @0", "s value_2=8 @0"]],
 		[{ rows: { delimiter: "|" } }, "a|b\n1|2", ["s a=1 @0", "s b=2 @0"]],
 		[{ sensor: { id: "other" } }, { a: 1 }, ["other a=1 @0"]],
@@ -130,7 +130,7 @@ it("reports a word for a fault in a numeric signal, and stores a gap", async () 
 	await device.send("/s", { temp: 21, level: 3, state: "ok" });
 	await device.send("/s", { temp: "err", level: "unavailable", state: "error" });
 	expect(device.misfits).toEqual(['"temp" was "err" instead of a number, so a gap was stored.']);
-	expect(list(device)).toContain("s temp=21,null°C @0,0");
+	expect(list(device)).toContain("s temp=21,null @0,0");
 });
 
 it("applies the recipe of a device behind a gateway", async () => {
@@ -180,7 +180,7 @@ it.each<[string, (string | object)[], string[]]>([
 	[
 		"names as in files",
 		[{ hum: 40, gsr_uS: 2, FridgeTemp: 38 }],
-		["s FridgeTemp=38 @0", "s gsr_uS=2µS @0", "s hum=40% @0"],
+		["s FridgeTemp=38 @0", "s gsr_uS=2µS @0", "s hum=40 @0"],
 	],
 	["Latin-1", [Buffer.from('{"place":"Küche"}', "latin1")], ["s place=Küche @0"]],
 ])("suggests how to read %s", async (_, bodies, expected) => {

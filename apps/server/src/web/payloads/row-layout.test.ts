@@ -38,5 +38,6 @@ it("has a layout for columns with a unit in their name", () => {
 	readPayload('[{"ts":1,"temp_f":70}]', message, { sensorId: "s" });
 	const sensor = message.sensor("s");
 	expect(layoutOf({ ts: 1, temp_f: 70 }, sensor, sensor.readings, NOW)?.({ ts: 2, temp_f: 71 })).toBe(true);
-	expect(sensor.readings[1]).toEqual({ name: "temp_f", time: 2, value: { value: 71, unit: "°F" } });
+	expect(sensor.readings[1]).toEqual({ name: "temp_f", time: 2, value: 71 });
+	expect(sensor.columns.declared("temp_f")?.unit).toBe("°F");
 });

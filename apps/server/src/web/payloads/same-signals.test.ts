@@ -55,7 +55,8 @@ async function expectSame(text: string) {
 	expect(await asMessage(text), text).toEqual(signals);
 }
 
-const NAMES = `temp=21 Temperature=21 temp_c=21 TempC=21 t_c=21 dew_point=10 hum=40 humidity=40 rh=40 RH_%=40
+const NAMES = `temp_f=68 FridgeTemp=4 speed=5 ecg=1 rr=0.8 spo2=0.97 ram_MB=512
+	temp=21 Temperature=21 temp_c=21 TempC=21 t_c=21 dew_point=10 hum=40 humidity=40 rh=40 RH_%=40
 	pressure=1013 pressure=101300 pressure_hPa=1013 pressure_kPa=101 hr=70 heart_rate=70 HeartRate=70 pulse=70 bpm=70
 	hr_bpm=70 Pulse_Rate=70 pulse_avg=900 spo2=97 SpO2_%=97 sao2=97 RespRate=14 breathing_rate=14 br=14 gsr_uS=5 ecg_mV=1
 	ecg_uV=100 ppg=500 ir=500 rr=800 strap_rr_ms=800 ibi=800 rr_ms=800 rrsMs=800 rri_ms=800 RR_interval=800 rmssd=40 co2=600 co2_ppm=600 pm25=10
@@ -131,7 +132,7 @@ describe("the same content as a file, by HTTP and by MQTT", () => {
 		["a comment", table("# Cellar\ntime,co2", (ms) => `${iso(ms)},600`)],
 		["thousands", table("time;steps", (ms) => `${iso(ms)};1.234,5`)],
 		["a unit in brackets", column("Level [cm]", 12)],
-		["a unit that is not listed", column("Radon (Bq/m³)", 40)],
+		["a unit that is not listed", column("Radon (pCi/L)", 40)],
 		["a unit that gives the type", column("Outside [°C]", 12)],
 		["a unit in the cells", column("temp", "21.5 °C")],
 		["a unit beside the value", list((ms) => ({ time: iso(ms), level: 12, level_unit: "cm" }))],
@@ -152,7 +153,7 @@ describe("the same content as a file, by HTTP and by MQTT", () => {
 			table("# Cellar", (ms) => `climate,room=lab co2=612i,temp=21.5,level_cm=3 ${ms}000000`),
 		],
 		["line protocol in seconds", table("", (ms) => `door,id=a value=1,state="open",ok=t ${ms / 1_000}`)],
-		["line protocol with a secret", table("", (ms) => `node battery=3.7,speed=4,password="x" ${ms}`)],
+		["line protocol with a secret", table("", (ms) => `node level=3.7,speed=4,password="x" ${ms}`)],
 		[
 			"SenML",
 			JSON.stringify([
@@ -183,16 +184,11 @@ describe("content that releases read differently", () => {
 	const record = (fields: object) => list((ms) => ({ time: iso(ms), ...fields }));
 
 	it.each([
-		[column("temp_f", 68), "temp_f temperature °F 68", "temp_f temperature °C 20"],
 		[column("Temp (°C)", 20), "Temp temperature °C 20", "Temp_C temperature °C 20"],
-		[column("FridgeTemp", 4), "FridgeTemp temperature °C 4", "FridgeTemp numeric null 4"],
-		[column("speed", 5), "speed speed m/s 5", "speed other_number null 5"],
-		[column("ecg", 1), "ecg ecg a.u. 1", "ecg ecg mV 1"],
 		[column("hr", 500), "hr other_number null 500", "hr heartrate bpm 500"],
-		[column("heartbeat", 70), "heartbeat heartrate bpm 70", "heartbeat ecg mV 70"],
-		[column("rr", 0.8), "rr rr ms 800", "rr rr ms 0.8"],
-		[column("battery", 80), "battery other_number null 80", "battery battery % 80"],
-		[column("battery", 3.7), "battery other_number null 3.7", "battery_volts numeric V 3.7"],
+		[column("heartbeat", 70), "heartbeat heartrate bpm 70", "heartbeat ecg null 70"],
+		[column("battery", 80), "battery other_number null 80", "battery battery null 80"],
+		[column("battery", 3.7), "battery other_number null 3.7", "battery battery null 3.7"],
 		[column("co2,password", "6,x"), "co2 numeric null 6, password structured null x", "co2 numeric null 6"],
 		[column("co2,dob", "6,x"), "co2 numeric null 6", "co2 numeric null 6, dob structured null x"],
 		[record({ data: { co2: 6 } }), "data_co2 numeric null 6", "co2 numeric null 6"],
@@ -200,7 +196,7 @@ describe("content that releases read differently", () => {
 		[
 			record({ gyroscope: { x: 1, y: 2, z: 3 } }),
 			"gyroscope_x numeric null 1, gyroscope_y numeric null 2, gyroscope_z numeric null 3",
-			"gyroscope gyroscope rad/s 1,2,3",
+			"gyroscope gyroscope null 1,2,3",
 		],
 		[`{"feeds":${record({ co2: 6 })}}`, "co2 numeric null 6", "feeds_co2 numeric null 6"],
 	])("keeps both results of %j", async (text, file, message) => {

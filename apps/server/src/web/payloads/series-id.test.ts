@@ -44,13 +44,12 @@ describe("an entity of Home Assistant whose measurement is a new unit", () => {
 		expect(await written([line("°C", 4), twice, line("°C", 5)])).toEqual(["°C/sensor/x value °C 4,20,20,5"]);
 	});
 
-	it("notifies its alarms if the unit cannot be converted", async () => {
+	it("gets a further signal if the unit cannot be converted", async () => {
 		const device = new TestDevice();
 		expect(await written([line("L", 4), line("gal", 9)], device)).toEqual([
 			"L/sensor/x value L 4",
 			"L/sensor/x value_in_gal gal 9",
 		]);
-		expect(device.bypassed).toEqual(["value"]);
 	});
 
 	it("keeps both sensors if an earlier release has split it", async () => {

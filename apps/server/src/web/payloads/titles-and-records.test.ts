@@ -67,7 +67,7 @@ describe("a posted table", () => {
 			await device.send("/a", `${header}\n2027-01-03T10:00:00Z,47,8,1000\n2027-01-03T10:01:00Z,47,8,1000`);
 			expect(device.signals.map(([, id, , , [first]]) => [id, first])).toEqual([
 				["position", expect.objectContaining({ latitude: 47, longitude: 8 })],
-				["altitude", 304.8],
+				["altitude", 1_000],
 			]);
 		},
 	);

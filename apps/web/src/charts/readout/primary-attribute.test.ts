@@ -74,9 +74,12 @@ describe("secondaryAttribute", () => {
 describe("batteryLevel", () => {
 	it("reads number and object payloads, and returns undefined without a value", () => {
 		const at = (payload: number | { level: number } | null): SensorSummary =>
-			sensor(attribute("battery", { last_value: { payload, timestamp: 0 } }));
+			sensor(attribute("battery", { unit: "%", last_value: { payload, timestamp: 0 } }));
 		expect(batteryLevel(at(41))).toBe(41);
 		expect(batteryLevel(at({ level: 8 }))).toBe(8);
+		const withUnit = (unit) =>
+			batteryLevel(sensor(attribute("battery", { unit, last_value: { payload: 0.5, timestamp: 0 } })));
+		expect(["ratio", "V", null].map(withUnit)).toEqual([50, undefined, undefined]);
 		expect(batteryLevel(at(null))).toBeUndefined();
 		expect(batteryLevel(sensor(attribute("battery")))).toBeUndefined();
 	});

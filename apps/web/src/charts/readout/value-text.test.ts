@@ -6,7 +6,13 @@ import { fieldText, sampleText, shownFields, structuredText } from "./value-text
 describe("fieldText", () => {
 	it("takes unit and digits from the catalogue", () => {
 		expect(fieldText(attributeType("ecg"), 0, 0.4211, "mV")).toEqual({ text: "0.42", unit: "mV" });
-		expect(fieldText(attributeType("heartrate"), 0, 71.6, null)).toEqual({ text: "72", unit: "bpm" });
+		expect(fieldText(attributeType("heartrate"), 0, 71.6, "bpm")).toEqual({ text: "72", unit: "bpm" });
+	});
+
+	it("shows no unit that the signal lacks, and keeps the digits that another unit needs", () => {
+		expect(fieldText(attributeType("battery"), 0, 3.75, null)).toEqual({ text: "3.75", unit: "" });
+		expect(fieldText(attributeType("rr"), 0, 0.812, "s")).toEqual({ text: "0.81", unit: "s" });
+		expect(fieldText(attributeType("spo2"), 0, 0.97, "ratio")).toEqual({ text: "97", unit: "%" });
 	});
 
 	it("chooses the decimals of a generic number by its magnitude", () => {
@@ -22,7 +28,7 @@ describe("fieldText", () => {
 		};
 		expect(text("temperature", 98.6, "F")).toBe("37.0 °C");
 		setReader({ locale: "de", system: "us", temperature: "°F" });
-		expect([text("temperature", 21.5, null), text("wind_speed", 10, "m/s")]).toEqual(["70,7 °F", "22,4 mph"]);
+		expect([text("temperature", 21.5, "°C"), text("wind_speed", 10, "m/s")]).toEqual(["70,7 °F", "22,4 mph"]);
 		setReader(EUROPEAN);
 	});
 
@@ -53,7 +59,7 @@ describe("shownFields", () => {
 describe("sampleText", () => {
 	it("joins the components of a vector under one unit", () => {
 		const values = [0.1, 9.81, -0.2];
-		expect(sampleText(attributeType("accelerometer"), (index) => values[index]!, null)).toEqual({
+		expect(sampleText(attributeType("accelerometer"), (index) => values[index]!, "m/s²")).toEqual({
 			text: "0.10 · 9.81 · -0.20",
 			unit: "m/s²",
 		});

@@ -4,7 +4,8 @@ import { AutoRange, defaultMinSpan } from "./auto-range.ts";
 
 it("uses a tenth of the display range, or ten steps of the last digit, as the minimum span", () => {
 	const temperature = { digits: 1, display: [30, 42], unit: "°C" } as const;
-	expect(defaultMinSpan(temperature, null)).toBeCloseTo(1.2, 10);
+	expect(defaultMinSpan(temperature, "°C")).toBeCloseTo(1.2, 10);
+	expect(defaultMinSpan(temperature, null)).toBe(1);
 	expect(defaultMinSpan(temperature, "°F")).toBeCloseTo(2.16, 10);
 	expect([0, 1, 3].map((digits) => defaultMinSpan({ digits, unit: null }, null))).toEqual([10, 1, 0.01]);
 });

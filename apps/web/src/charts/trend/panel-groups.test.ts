@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { panelGroups } from "./panel-groups.ts";
 
 const lines = (name: string): [string, string, string[]][] =>
-	panelGroups(attributeType(name), null).map((group) => [
+	panelGroups(attributeType(name), attributeType(name).unit).map((group) => [
 		group.title,
 		group.shown.unit,
 		group.components.map((component) => component.label),

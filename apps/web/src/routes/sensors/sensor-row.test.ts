@@ -61,8 +61,10 @@ describe("sensorRow", () => {
 
 	it("reads every battery payload format, and returns undefined without a level", () => {
 		const level = (payload: AttributeSummary["last_value"]): number | undefined =>
-			sensorRow(sensor({ attributes: [attribute("battery", { last_value: payload })] }), () => "live")
-				.battery;
+			sensorRow(
+				sensor({ attributes: [attribute("battery", { unit: "%", last_value: payload })] }),
+				() => "live",
+			).battery;
 		expect(level({ payload: 8, timestamp: 1 })).toBe(8);
 		expect(level({ payload: { level: 80, charging: false }, timestamp: 1 })).toBe(80);
 		expect(level({ payload: "full", timestamp: 1 })).toBeUndefined();

@@ -78,7 +78,11 @@ class Rig {
 	}
 
 	attribute(type: string, meta: Partial<AttributeMeta> = {}, sensor = this.sensor()): Attribute {
-		return sensor.store!.define(type, attributeType(type), { ...META, ...meta });
+		return sensor.store!.define(type, attributeType(type), {
+			...META,
+			unit: attributeType(type).unit,
+			...meta,
+		});
 	}
 
 	/** Appends a sample every `everyMs` while advancing the clock. */

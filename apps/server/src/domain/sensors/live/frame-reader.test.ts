@@ -92,7 +92,14 @@ describe("a frame's measurements", () => {
 		send("boiler", { value: 20, unit: "C" }, { value: 68, unit: "F" }, "293.15 K", 21);
 		expect(record.store!.get("boiler")!.meta.unit).toBe("°C");
 		expect(values("boiler")).toEqual([20, 20, 20, 21]);
-		expect(send("boiler", { value: 1, unit: "hPa" })).toEqual([1]);
+		send("boiler", { value: 1, unit: "hPa" }, "2 hPa", 22);
+		expect([values("boiler").at(-1), values("boiler_in_hPa")]).toEqual([22, [1, 2]]);
+	});
+
+	it("take the unit of the chunk around them", async () => {
+		const { record, send, values } = await sensor();
+		send("emg", { values: [1, 2], unit: "mV" }, { values: [3_000], unit: "uV" });
+		expect([record.store!.get("emg")!.meta.unit, values("emg")]).toEqual(["mV", [1, 2, 3]]);
 	});
 
 	it("yield one sample per list element, wherever an invalid one occurs", async () => {
@@ -106,7 +113,7 @@ describe("a frame's measurements", () => {
 	it("store extra fields and waveform leads as separate attributes", async () => {
 		const { record, send, values } = await sensor();
 		send("steps", { steps: 900, time: 60 });
-		send("eeg", { TP9: 812, AF7: [798, 799] });
+		send("eeg", { TP9: 812, AF7: [798, 799], unit: "uV" });
 		send("hr", { bpm: 72, rr: [797, 804] });
 		expect(types(record)).toEqual({
 			steps: "steps",

@@ -16,17 +16,17 @@ describe("an attribute that was registered before", () => {
 	it("keeps type, unit, rate and name when its device rejoins with a list of names", async () => {
 		const { clock, join, sensors } = await liveSensors();
 		const device = new TestDevice();
-		const record = await join("s", device, readAttributes({ celsius: CELLAR }));
-		record.sensor!.ingest([at("celsius", 68, 1)], 1);
+		const record = await join("s", device, readAttributes({ probe: CELLAR }));
+		record.sensor!.ingest([at("probe", 68, 1)], 1);
 		const before = [["temperature", "Cellar", "°F", 68]];
-		await join("s", new TestDevice(), readAttributes(["celsius"]));
+		await join("s", new TestDevice(), readAttributes(["probe"]));
 		expect(shown(summarise(record, calm).attributes)).toEqual(before);
-		expect(record.store!.get("celsius")!.meta.samplingRateHz).toBe(0.5);
+		expect(record.store!.get("probe")!.meta.samplingRateHz).toBe(0.5);
 
 		for (const each of record.devices) sensors.get().detach(record, each);
 		await clock.advance(5_000);
 		expect(record.store).toBeNull();
-		await join("s", new TestDevice(), readAttributes(["celsius"]));
+		await join("s", new TestDevice(), readAttributes(["probe"]));
 		expect(shown(summarise(record, calm).attributes)).toEqual(before);
 	});
 
@@ -60,12 +60,12 @@ describe("an attribute that was registered before", () => {
 	it("gets its stored metadata even if that is loaded after the device has joined", async () => {
 		const past = {
 			...CELLAR,
-			attribute_id: "celsius",
+			attribute_id: "probe",
 			provenance: "real",
 			last_value: null,
 		} as unknown as AttributeSummary;
 		const { join } = await liveSensors();
-		const record = await join("s", new TestDevice(), readAttributes(["celsius"]));
+		const record = await join("s", new TestDevice(), readAttributes(["probe"]));
 		expect(shown(summarise(record, calm).attributes)).toEqual([["numeric", null, null, undefined]]);
 		record.lastSummary = { attributes: [past], window_ms: 0, clock_offset_ms: null };
 		record.sensor!.signals.recall([past]);

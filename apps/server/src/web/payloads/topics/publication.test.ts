@@ -62,10 +62,12 @@ describe("readPublication", () => {
 			expect(values(topic, sensor)).toBe(
 				'a/b Switch1="ON"; a/b ENERGY_Total=1.5 kWh; a/b ENERGY_Power_1=12 W; a/b ENERGY_Power_2=3 W; a/b AM2301_Temperature=71.5 F',
 			);
-			expect(read(topic, sensor).events?.[0]?.payload).toMatchObject({
-				attribute_id: "AM2301_Temperature",
-				metadata: { attribute_type: "temperature" },
-			});
+			expect(read(topic, sensor).events?.map(({ payload }) => payload)).toContainEqual(
+				expect.objectContaining({
+					attribute_id: "AM2301_Temperature",
+					metadata: expect.objectContaining({ suggested_type: "temperature", unit: "°F" }),
+				}),
+			);
 		}
 		expect(values("stat/p/STATUS10", { StatusSNS: { SR04: { Distance: 8 } } })).toBe("p SR04_Distance=8 cm");
 		const state = { Uptime: "0T00:05:12", POWER: "ON", Wifi: { SSId: "home", Signal: -60 } };
@@ -102,7 +104,7 @@ describe("readPublication", () => {
 				payload: {
 					action: "register",
 					attribute_id: "room",
-					metadata: { attribute_type: "temperature", display_name: "Room", unit: "°C" },
+					metadata: { suggested_type: "temperature", display_name: "Room", unit: "°C" },
 				},
 			},
 		]);
@@ -225,7 +227,7 @@ describe("readPublication", () => {
 
 	it("assumes no unit for an ESPHome value until it is announced", () => {
 		const topic = "loft/sensor/temperature/state";
-		expect([...read(topic, "68.9").message.unitless]).toEqual(["temperature"]);
+		expect(values(topic, "68.9")).toBe("loft temperature=68.9");
 		read("homeassistant/sensor/loft/temperature/config", { stat_t: topic, unit_of_meas: "°F" });
 		expect(values(topic, "69.8")).toBe("loft temperature=69.8 °F");
 	});
@@ -257,7 +259,7 @@ describe("readPublication", () => {
 		expect(values("porch", { air: { humidity: 40 }, rssi: -60 })).toBe(
 			"porch rssi=-60; porch air_humidity=40",
 		);
-		expect([...read("home/deck/temperature", "72").message.unitless]).toEqual(["temperature"]);
+		expect(values("home/deck/temperature", "72")).toBe("home/deck temperature=72");
 		for (const topic of ["temperature", "home/hall/count", "home/hall/set/temperature"])
 			expect(() => read(topic, "21")).toThrow(`It was ${topic}`);
 		expect(() => read("home/hall/temperature", "warm")).toThrow("It was");

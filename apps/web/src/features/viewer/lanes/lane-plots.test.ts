@@ -1,3 +1,4 @@
+import { attributeType } from "@sensocto/protocol";
 import { expect, it } from "vitest";
 import { viewerSignals } from "../view/viewer-signals.ts";
 import { lanePlots, readingDecimals } from "./lane-plots.ts";
@@ -11,7 +12,7 @@ function partsOf(...sensors) {
 			attribute_type,
 			display_name: null,
 			derived_from: null,
-			unit: null,
+			unit: attributeType(attribute_type).unit,
 		})),
 	}));
 	const ids = sensors.flatMap((types, index) =>

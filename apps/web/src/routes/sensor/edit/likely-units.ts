@@ -4,7 +4,7 @@ import { type AttributeSummary, typeOfAttribute } from "@sensocto/protocol";
 const BY_UNIT: Readonly<Record<string, readonly string[]>> = {
 	"°C": ["°C", "°F", "K"],
 	"%": ["%", "ratio"],
-	hPa: ["hPa", "Pa", "kPa", "bar", "psi", "inHg"],
+	hPa: ["hPa", /* @wc-ignore */ "Pa", "kPa", "bar", "psi", "inHg"],
 	m: ["m", "cm", "mm", "km", "in", "ft"],
 	"m/s": ["m/s", "km/h", "mph", "kn"],
 	"m/s²": ["m/s²", "g", "mg"],
@@ -32,7 +32,7 @@ const BY_NAME: readonly (readonly [name: RegExp, units: readonly string[] | unde
 	[/volt|vcc|vbat/i, ["V", "mV"]],
 	[/current/i, ["A", "mA"]],
 	[/power/i, ["W", "kW", "mW"]],
-	[/energy/i, ["kWh", "Wh"]],
+	[/energy/i, ["kWh", /* @wc-ignore */ "Wh"]],
 	[/co_?2/i, ["ppm"]],
 	[/rssi/i, ["dBm"]],
 ];

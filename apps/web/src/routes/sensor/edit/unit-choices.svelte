@@ -12,15 +12,17 @@ const { sensor, permissions }: { sensor: SensorSummary; permissions: SensorPermi
 /** The next signals appear as these get their units. */
 const MAX_SHOWN = 4;
 
+const DISMISSED_KEY = "sensocto.unitsDismissed.";
+
 const attempt = new Attempt();
-const storageKey = $derived(`sensocto.unitsDismissed.${sensor.sensor_id}`);
+const storageKey = $derived(DISMISSED_KEY + sensor.sensor_id);
 let isDismissed = $derived(deviceStorage.get(storageKey) !== undefined);
 
 /** The channels of one waveform, such as the electrodes of an EEG, get their unit together. */
 const groups = $derived.by(() => {
 	const open = sensor.attributes.filter((attribute) => likelyUnits(attribute).length > 0);
 	const keyOf = ({ attribute_id, attribute_type }: (typeof open)[number]): string =>
-		/^e[ceom]g$/.test(attribute_type) ? attribute_type : `signal ${attribute_id}`;
+		/^e[ceom]g$/.test(attribute_type) ? attribute_type : `:${attribute_id}`;
 	return [...Map.groupBy(open, keyOf)].slice(0, MAX_SHOWN).map(([key, signals]) => ({
 		key,
 		ids: signals.map(({ attribute_id }) => attribute_id),
@@ -47,7 +49,7 @@ function dismiss(): void {
 		>
 			<b class="font-semibold text-strong">Choose a unit</b>
 			{#each groups as { ids, key, name, units } (key)}
-				<div class="flex flex-wrap items-center gap-1.5" role="group" aria-label={name}>
+				<fieldset class="flex min-w-0 flex-wrap items-center gap-1.5" aria-label={name}>
 					<span class="mr-0.5 wrap-anywhere">{name}</span>
 					{#each units as unit (unit)}
 						<button type="button" class="btn btn-sm" onclick={() => attempt.run(() => choose(ids, unit))}>
@@ -58,7 +60,7 @@ function dismiss(): void {
 							{/if}
 						</button>
 					{/each}
-				</div>
+				</fieldset>
 			{/each}
 			<button type="button" class="btn btn-sm btn-ghost ml-auto" onclick={dismiss}>Not now</button>
 			<Problem message={attempt.problem} />
