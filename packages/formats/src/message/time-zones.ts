@@ -1,6 +1,7 @@
 import { BoundedMap, HOUR_MS, phrase, phraseText } from "@sensocto/protocol";
 import { LocalClock } from "../time/local-clock.ts";
 import { inRepeatedHour } from "../time/repeated-hour.ts";
+import { zoneInField } from "../time/stated-zone.ts";
 import type { Readings, SensorReadings } from "./readings.ts";
 import { isLocal, readDate } from "./record-time.ts";
 
@@ -65,14 +66,25 @@ export function timeZones(now: () => number, learned: LearnedOffsets = new Map()
 	};
 }
 
-/** Replaces each date without a zone with an instant. */
+/** Returns the zone that a message states in a field. Rows with different zones need the recipe's `zone_field`. */
+function statedZoneOf({ readings }: SensorReadings): string | undefined {
+	const texts = new Map(
+		readings.flatMap(({ name, value }) =>
+			typeof value === "string" ? [[`${name} ${value}`, { name, value }]] : [],
+		),
+	);
+	const zones = new Set([...texts.values()].flatMap(({ name, value }) => zoneInField(name, value) ?? []));
+	return zones.size === 1 ? [...zones][0] : undefined;
+}
+
+/** Replaces each date without a zone with an instant. The owner's zone comes first, then a stated and a learned one. */
 export function placeTimes(sensor: SensorReadings, message: Readings, offsetOf: OffsetOf): void {
 	const { arrived } = message;
 	const local = sensor.readings.filter(({ measurement, time }) => measurement === undefined && isLocal(time));
 	if (local.length === 0) return;
 	const texts = new Set(local.map(({ time }) => time));
 	const dates = new Map([...texts].map((text) => [text, readDate(text, arrived)!]));
-	const chosen = sensor.recipe.time?.zone ?? sensor.parent?.recipe.time?.zone;
+	const chosen = sensor.recipe.time?.zone ?? sensor.parent?.recipe.time?.zone ?? statedZoneOf(sensor);
 	if (chosen !== undefined || sensor.hasExactTimes) {
 		const zone = chosen ?? "UTC";
 		const read = (nearMs: number): number[] => {

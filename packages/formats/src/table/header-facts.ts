@@ -2,7 +2,7 @@ import { convertUnit, isUnit } from "@sensocto/protocol";
 import { PERSONAL_LABEL } from "../recipe/names.ts";
 
 const RATE_LABEL =
-	/^(?:(?:sampl(?:ing|e)|abtast|mess|update)[-_ ]?(?:rate|freq(?:uency|uenz)?)|s?rate|s?freq(?:uency)?|fs|samples per second)(?![a-z])/i;
+	/^(?:(?:sampl(?:ing|e)|abtast|mess|update|output)[-_ ]?(?:rate|freq(?:uency|uenz)?)|s?rate|s?freq(?:uency)?|fs|samples per second)(?![a-z])/i;
 const INTERVAL_LABEL = /^(?:sampl(?:ing|e)[-_ ]?(?:interval|period)|interval|abtastintervall)(?![a-z])/i;
 const START_LABEL =
 	/^(?:(?:recording[-_ ]?)?start(?:ed)?(?:[-_ ]?(?:time(?:stamp)?|date|zeit|at))?|record(?:ed|ing)(?:[-_ ]?(?:date|on|at))?|date(?:[-_ ]?time)?|measurement[-_ ]?date|timestamp|datum|beginn)$/i;

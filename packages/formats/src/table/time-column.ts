@@ -6,7 +6,7 @@ import { needsOption } from "../recording/unreadable.ts";
 import { CLOCK } from "../time/date-cells.ts";
 import { clockOf } from "../time/local-clock.ts";
 import { timeReader } from "../time/read-stamps.ts";
-import { statedZone } from "../time/stated-zone.ts";
+import { statedZone, zoneInField } from "../time/stated-zone.ts";
 import {
 	chosenTimeCells,
 	stepsOf,
@@ -238,6 +238,7 @@ function candidatesOf(
 		file,
 	);
 	const [firstRow = [], secondRow = []] = sample.rows;
+	const statedAt = names.findIndex((name, at) => zoneInField(name, firstRow[at]) !== undefined);
 	for (const source of sources) {
 		const [index = 0, second] = source.columns;
 		const name = second === undefined ? names[index]! : "time";
@@ -278,7 +279,7 @@ function candidatesOf(
 			notation: cells,
 			isPerPacket,
 			zone,
-			zoneColumn: chosen.zone ?? null,
+			zoneColumn: chosen.zone ?? (statedAt === -1 || cells.kind !== "local" ? null : statedAt),
 			startColumn: format === "elapsed" ? (chosen.start ?? undefined) : undefined,
 		};
 		found.push({ ...source, cells, texts, field, rank: hasHours ? rank - 0.5 : rank });

@@ -156,3 +156,12 @@ it("moves simultaneous texts by less than 1 ms, however regularly they come", as
 	const { times } = await read(["timestamp,event", ...rows]);
 	expect(times.map((time) => Math.floor(time) - START_S * 1_000)).toEqual([0, 0, 2_000, 2_000, 4_000, 4_000]);
 });
+
+it("reads local times in the zone that their rows state", async () => {
+	const { times } = await read([
+		"time,timezone,level",
+		"2024-07-01 12:00:00,Europe/Berlin,1",
+		"2024-07-01 12:00:00,UTC,2",
+	]);
+	expect(times).toEqual([Date.UTC(2024, 6, 1, 10), Date.UTC(2024, 6, 1, 12)]);
+});

@@ -29,3 +29,10 @@ export function statedZone(text: string): string | undefined {
 	if (hours !== undefined) return `${sign}${hours.padStart(2, "0")}:${minutes}`;
 	return ZONE_OFFSETS[ABBREVIATION.exec(text)?.[0].toUpperCase() ?? ""];
 }
+
+const ZONE_FIELD = /(?:^|[\W_])(?:tz|time[-_ ]?zone|zeitzone|utc[-_ ]?offset)$/i;
+
+/** Returns the zone that a field such as `timezone` states for the local times next to it. */
+export function zoneInField(name: string, value: unknown): string | undefined {
+	return typeof value === "string" && ZONE_FIELD.test(name) ? statedZone(value) : undefined;
+}

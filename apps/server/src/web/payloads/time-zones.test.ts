@@ -66,3 +66,17 @@ it("applies a learned zone to a backlog after a restart, and still follows summe
 	expect(device(learned)(1, [900], 30)).toEqual([900]);
 	expect(device(learned)(2, [1], 40)).toEqual([1]);
 });
+
+it.each(
+	[
+		{ time: "2026-07-01T12:00:00", tz: "Europe/Berlin", a: 1 },
+		[{ time: "2026-07-01T12:00:00", timezone: "+02:00", a: 1 }],
+		{ timezone: "Europe/Berlin", hourly: { time: ["2026-07-01T12:00:00"], a: [1] } },
+	].map((body) => JSON.stringify(body)),
+)("applies the zone that a field states: %s", (text) => {
+	const message = new Readings(NOW, () => undefined);
+	readPayload(text, message, { sensorId: "s" });
+	const sensor = message.sensor("s");
+	placeTimes(sensor, message, () => 3_600_000);
+	expect(sensor.readings.find(({ value }) => value === 1)!.time).toBe(Date.UTC(2026, 6, 1, 10));
+});
