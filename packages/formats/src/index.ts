@@ -4,22 +4,18 @@ export {
 	EXPORT_FORMATS,
 	type ExportFormat,
 	FILTERED_FORMATS,
-	type FileWriter,
 	TABLE_FORMATS,
 	WRITERS,
 } from "./export/writers.ts";
-export { suggest } from "./message/suggest.ts";
 export { openRecordings, type Recording } from "./open/open-recordings.ts";
 export {
 	type PreviewedSignal,
 	type Survey,
-	type SurveyedRecording,
-	type SurveyedSignal,
 	surveyFiles,
 } from "./open/survey.ts";
-export { type AppliedRow, apply, choosesRows } from "./recipe/apply.ts";
-export { applyColumn, type ColumnReader, columnOf } from "./recipe/apply-column.ts";
-export { type CheckedSignal, check, type Finding } from "./recipe/check.ts";
+export { apply, choosesRows } from "./recipe/apply.ts";
+export { applyColumn, columnOf } from "./recipe/apply-column.ts";
+export { check, type Finding } from "./recipe/check.ts";
 export { bracketedUnit } from "./recipe/name-units.ts";
 export type { Recipe, RecipeColumn } from "./recipe/recipe.ts";
 export { splitFields } from "./recipe/row-fields.ts";
@@ -28,18 +24,13 @@ export { suggestColumn } from "./recipe/suggest-column.ts";
 export { CountedFile } from "./recording/counted-file.ts";
 export { mergeRecipes } from "./recording/import-options.ts";
 export * from "./recording/recording.ts";
-export { beatRuns, beatsOf, gapLimitOf, intervalRuns, splitAtGaps } from "./rr/stored-beats.ts";
+export { beatRuns, beatsOf, gapLimitOf, splitAtGaps } from "./rr/stored-beats.ts";
 export { cellOf, commentOf } from "./table/cells.ts";
 export { MAX_IMPORTED_SIGNALS } from "./table/signal-limit.ts";
 export { evenTime, withEvenTimes } from "./time/even-times.ts";
 export { LocalClock } from "./time/local-clock.ts";
 export { measuredRateHz, RateMeter } from "./time/measured-rate.ts";
-// Names of earlier releases.
-export {
-	medianRateHz,
-	/** @deprecated Use `medianRateHz`. */
-	medianRateHz as usualRateHz,
-} from "./time/median-rate.ts";
+export { medianRateHz } from "./time/median-rate.ts";
 export { PACKET_STEP_MS, type PacketPace, packetPaceOf } from "./time/packet-pace.ts";
 export type {
 	BeatCorrection,

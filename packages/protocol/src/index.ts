@@ -35,7 +35,6 @@ export * from "./connector-join.ts";
 export * from "./custom-webhook.ts";
 export type * from "./dashboard.ts";
 export * from "./delivery.ts";
-export * from "./delta.ts";
 export { isDescription } from "./description.ts";
 export * from "./directory.ts";
 export * from "./errors.ts";
@@ -129,7 +128,7 @@ export {
 	type UnitRelation,
 	unitSymbol,
 } from "./units/convert-unit.ts";
-export { decideUnit, nameWithUnit, type SignalUnits } from "./units/decide-unit.ts";
+export { decideUnit, nameWithUnit } from "./units/decide-unit.ts";
 export { combineScales, invertScale, isIdentityScale, type Scale, scaled } from "./units/scale.ts";
 export { uuidV7 } from "./uuid-v7.ts";
 export * from "./viewer.ts";

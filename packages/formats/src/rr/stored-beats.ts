@@ -18,15 +18,10 @@ interface Beat {
 type GapLimit = (interval: number) => number;
 
 /**
- * Reads a stored RR signal as runs of consecutive intervals in ms. A gap ends a run.
+ * Reads a stored RR signal as runs of consecutive beats. A gap ends a run.
  *
  * @param limit reading stops soon after this many intervals
  */
-export async function intervalRuns(signal: ExportedSignal, limit: number): Promise<number[][]> {
-	return (await beatRuns(signal, limit)).map((run) => run.map(({ interval }) => interval));
-}
-
-/** Like {@link intervalRuns}, but returns each interval with its timestamp. */
 export async function beatRuns(signal: ExportedSignal, limit: number): Promise<Beat[][]> {
 	const beats: Beat[] = [];
 	for await (const page of beatsOf(signal)) {
