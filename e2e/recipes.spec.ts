@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
+import type { SensorSummary } from "@sensocto/protocol";
 import { graveFindings } from "./fixtures/axe-violations.ts";
 import { expect, test } from "./fixtures/test.ts";
 
@@ -228,27 +229,32 @@ test("the owner decides whether lines with one timestamp replace each other", as
 	await expect.poll(recipe).toMatchObject({ keep_late_lines: true, time: { exact: true } });
 });
 
-test("a sensor's page offers the unit that its device states, and then asks for the alarm's limits", async ({
+test("a signal without a unit offers the likely ones, and the choice changes no number", async ({
 	page,
 	platform,
 }) => {
-	const sensor_id = "hall/climate/hall";
-	const path = `/sensors/${encodeURIComponent(sensor_id)}`;
-	await platform.api(`/api${path}/data`, "POST", { temperature: 68 });
-	const { threshold } = await platform.api<{ threshold: { id: string } }>("/api/me/thresholds", "POST", {
-		sensor_id,
-		attribute_id: "temperature",
-		above: 75,
-	});
-	const body = 'hall,domain=climate,entity_id=hall temperature=70,temperature_unit_str="°F"';
-	await fetch(`${platform.url}/write`, { method: "POST", body });
+	const path = "/sensors/my-first";
+	const signals = async () =>
+		(await platform.api<{ sensor: SensorSummary }>(`/api${path}`)).sensor.attributes;
+	await platform.api(`/api${path}/data`, "POST", { temp: 72.5, humidity: 65, heartrate: 60, count: 3 });
 	await page.goto(path);
-	await page.getByRole("button", { name: "Set the unit of temperature to °F" }).click();
-	const offer = page.getByTestId("conversion");
-	await expect(offer).toContainText("The stored numbers need no conversion.");
-	await offer.getByRole("button", { name: "Keep the limits" }).click();
-	await expect(offer).not.toContainText("This alarm is not checked");
-	await page.getByRole("button", { name: "Done" }).click();
-	await expect(page.getByTestId("recipe-warnings")).toHaveCount(0);
-	await platform.api(`/api/me/thresholds/${threshold.id}`, "DELETE");
+	const choices = page.getByTestId("unit-choices");
+	await expect(choices.getByRole("group")).toHaveCount(2);
+	expect(await graveFindings(page)).toEqual([]);
+	await choices.getByRole("group", { name: "temp" }).getByRole("button", { name: "°F" }).click();
+	await choices.getByRole("group", { name: "humidity" }).getByRole("button", { name: "%" }).click();
+	await expect(choices).toHaveCount(0);
+	expect((await signals()).map(({ last_value, unit }) => [last_value?.payload, unit])).toEqual([
+		[72.5, "°F"],
+		[65, "%"],
+		[60, "bpm"],
+		[3, null],
+	]);
+
+	await platform.api(`/api${path}/data`, "POST", { temp: "20 °C", battery: 3.7 });
+	await expect.poll(async () => (await signals())[0]?.last_value?.payload).toBe(68);
+	await choices.getByRole("button", { name: "Not now" }).click();
+	await page.reload();
+	await expect(page.getByTestId("sensor-care")).toBeVisible();
+	await expect(choices).toHaveCount(0);
 });
