@@ -8,6 +8,7 @@ import {
 	readNumberText,
 	readTimestamp,
 } from "@sensocto/protocol";
+import { distinguishingKeys } from "../message/record-tags.ts";
 import { LINE_TIME_NAMES, PERSONAL_LABEL, SIGNAL_TITLE } from "../recipe/names.ts";
 import { BlockBuilder, lastBlocks } from "../recording/block-builder.ts";
 import type { FileSource, Reading, SampleBlock, Signal } from "../recording/recording.ts";
@@ -51,6 +52,14 @@ export function signalKeyOf(lines: readonly string[]): string | undefined {
 	return Object.keys(rows[0] ?? {}).find((key) => SIGNAL_TITLE.test(key) && varies(key));
 }
 
+/** Returns the properties that distinguish the first records, such as their room. */
+export function tagKeysOf(lines: readonly string[]): string[] {
+	const records = lines.map(parse).filter((row) => row !== undefined);
+	if (records.some((row) => "attribute_id" in row || "signals" in row)) return [];
+	const named = ["sensor_id", signalKeyOf(lines) ?? ""];
+	return distinguishingKeys({ records, namingKeys: () => named, timeKeys: () => LINE_TIME_NAMES });
+}
+
 const isLocalTime = (value: unknown): boolean => typeof value === "string" && LOCAL_TIME.test(value);
 
 /** Reads NDJSON. A line is either a measurement as devices send it, or an object with a time and one value per signal. */
@@ -58,6 +67,7 @@ export async function* readNdjson(
 	file: FileSource,
 	reading: Reading,
 	signalKey?: string,
+	tagKeys: readonly string[] = [],
 ): AsyncGenerator<SampleBlock> {
 	const builders = new Map<string, BlockBuilder>();
 	let origins: readonly ColumnOrigin[] = [];
@@ -127,12 +137,20 @@ export async function* readNdjson(
 				continue;
 			}
 			const isLocal = clock !== undefined && clock.zone !== "UTC" && isLocalTime(row[timeName!]);
-			const sensor = typeof row.sensor_id === "string" ? row.sensor_id : "";
+			const sensor = [
+				typeof row.sensor_id === "string" ? row.sensor_id : "",
+				...tagKeys.map((key) => row[key] ?? ""),
+			]
+				.filter((part) => part !== "")
+				.join("/");
 			const values: [string, unknown][] =
 				typeof row.attribute_id === "string"
 					? [[row.attribute_id, row.payload]]
 					: Object.entries(row)
-							.filter(([name]) => name !== timeName && name !== "sensor_id" && name !== signalKey)
+							.filter(
+								([name]) =>
+									name !== timeName && name !== "sensor_id" && name !== signalKey && !tagKeys.includes(name),
+							)
 							.map(([name, value]) => [
 								name === "value" && signalKey ? String(row[signalKey] ?? name) : name,
 								value,

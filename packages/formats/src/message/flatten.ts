@@ -28,8 +28,10 @@ import { isOffGlobe, withStatedUnits } from "./position-values.ts";
 import { type NamedQuantity, namedQuantity, withPlainName, withPlainValue } from "./quantity-names.ts";
 import type { Readings, SensorReadings, Signal } from "./readings.ts";
 import { labelChecker, labelKeys, labelsOf, senderKeys } from "./record-labels.ts";
+import { distinguishingKeys, isTag, type RecordList } from "./record-tags.ts";
 import { findTime, findTimeAxis, isFeature, readDate, readDateOrLocal } from "./record-time.ts";
 import { Position } from "./signal-names.ts";
+import { reportSuccessor } from "./successors.ts";
 
 /** An array without times has one signal per element up to this length. A longer one is a series of samples. */
 const MAX_CHANNELS = 16;
@@ -46,6 +48,8 @@ export interface Scope {
 	readonly units?: readonly StatedUnit[];
 	/** The innermost record. */
 	readonly record?: JsonRecord | undefined;
+	/** The key that the `value` of the record had in the message. */
+	readonly valueKey?: string | undefined;
 	/** Whether an invalid time rejects the record. Otherwise the arrival time is used. */
 	readonly isStrict?: boolean;
 }
@@ -86,7 +90,7 @@ export class Flattener {
 
 	/** Returns the scope for a sensor's top-level fields. */
 	scope(sensor: SensorReadings, path?: JsonPath): Scope {
-		const position = this.#tops.get(sensor) ?? new Position(this.#budget);
+		const position = this.#tops.get(sensor) ?? new Position(this.#budget, sensor);
 		this.#tops.set(sensor, position);
 		// Every scope has all fields, because copying objects of one shape is faster.
 		const [time, unit, vendor, record]: undefined[] = [];
@@ -106,6 +110,15 @@ export class Flattener {
 		for (const key of [...timeKeys, ...labels, ...used]) rest.delete(key);
 		let { position, unit } = outer;
 		for (const label of labelsOf(record, labels)) position = position.child(label);
+		const untagged = position;
+		const tags = [...rest.keys()].filter(
+			(key) => isTag(record, key) && !outer.vendor && !outer.sensor.skips(key),
+		);
+		for (const key of tags) {
+			position = position.child(String(record[key]), "tag");
+			// Like any other text, a tag is a signal only at the top level.
+			if (!position.isTop) rest.delete(key);
+		}
 		const [unitKey, valueKey] = [position.isTop ? undefined : find("unit"), find("value")];
 		const stated = unitKey && record[unitKey];
 		if (typeof stated === "string") {
@@ -146,7 +159,8 @@ export class Flattener {
 				valueKey === undefined
 					? unit === undefined || sharesUnit(key, value, hasNumbers)
 					: key === valueKey || /^(?:min|max)$/i.test(key);
-			this.member(key, value, hasUnit ? inner : { ...inner, unit: undefined });
+			if (tags.includes(key)) this.member(key, value, { ...inner, position: untagged });
+			else this.member(key, value, hasUnit ? inner : { ...inner, unit: undefined });
 		}
 	}
 
@@ -238,6 +252,8 @@ export class Flattener {
 		const labelsFor = labelKeys(items, arrived, false);
 		const isLabelled = labelChecker(items, labelsFor);
 		const isSeries = !isRow && (items.length > MAX_CHANNELS || hasOwnTimes(items, arrived));
+		// Outside a series, their places in the list distinguish the records.
+		const tags = isSeries && scope.vendor === undefined ? this.tagsOf(items.filter(isRecord), labelsFor) : [];
 		if (!items.some(isObject) && items.some(isNumber) && scope.vendor === undefined)
 			this.#message.note(
 				`The array ${scope.position.name} was read as ${isSeries ? "consecutive samples" : "one signal per element"}.`,
@@ -245,12 +261,15 @@ export class Flattener {
 		for (const [index, item] of items.entries()) {
 			// A recipe has taken this element out as a row.
 			if (item === undefined) continue;
-			const labels = isRecord(item) ? labelsFor(item) : [];
+			const labels = isRecord(item) ? [...tags.filter((key) => key in item), ...labelsFor(item)] : [];
 			if (isRecord(item)) {
 				const inner = { ...scope, path: { parent: scope.path, key: index } };
 				const plain = withPlainName(item);
 				const quantity = namedQuantity(plain, !isSeries && labels.length === 0);
-				if (quantity !== undefined && (outer !== undefined || plain !== item || !isLabelled(item, labels))) {
+				if (
+					quantity !== undefined &&
+					(outer !== undefined || plain !== item || !isLabelled(item, labelsFor(item)))
+				) {
 					this.#quantity(plain, quantity, labels, inner, list);
 					continue;
 				}
@@ -258,7 +277,7 @@ export class Flattener {
 			const isNamed = labels.length > 0 || isNamedTuple(item, arrived);
 			const isChannel = !isSeries && !isNamed && !(scope.position.isTop && items.length === 1);
 			const position = isChannel ? scope.position.child(String(index + 1), "channel") : scope.position;
-			const inner = { ...scope, position, path: { parent: scope.path, key: index } };
+			const inner = { ...scope, position, path: { parent: scope.path, key: index + Number(isRow) } };
 			if (isRecord(item)) this.record(item, inner, { place: "row", labels });
 			else if (isNamedTuple(item, arrived)) this.#tuple(item, inner);
 			else if (position.isTop) this.#message.skip("unread", inner.path, item);
@@ -270,6 +289,20 @@ export class Flattener {
 			else if (this.#isReading(item, inner, false)) this.#store(inner, item);
 			else this.#drop(inner, item);
 		}
+	}
+
+	/** Returns the fields that distinguish the records of a list, besides their names and times. */
+	tagsOf(
+		records: readonly JsonRecord[],
+		keysOf: (record: JsonRecord) => readonly string[],
+		applied?: RecordList["applied"],
+	): string[] {
+		return distinguishingKeys({
+			records,
+			applied,
+			namingKeys: (record) => [...keysOf(record), ...(namedQuantity(record, false)?.nameKeys ?? [])],
+			timeKeys: (record) => findTime(record, this.#message.arrived, "row").keys,
+		});
 	}
 
 	/** Reads a record that names its quantity. If a list repeats the name for one time, the later records are numbered. */
@@ -287,7 +320,11 @@ export class Flattener {
 		const count = (counts.get(key) ?? 0) + 1;
 		counts.set(key, count);
 		const position = count === 1 ? named : named.child(String(count), "channel");
-		this.record(withPlainValue(record, quantity), { ...scope, position }, { place: "row", used });
+		this.record(
+			withPlainValue(record, quantity),
+			{ ...scope, position, valueKey: quantity.valueKey },
+			{ place: "row", used },
+		);
 	}
 
 	/** Reads `[name, value]` or `[name, value, unit]`. */
@@ -413,7 +450,10 @@ export class Flattener {
 		const value = typeof sent === "number" ? sent : withoutSecrets("", sent);
 		if (typeof sent !== "number" && value !== sent) reportHidden(position.name, sensor);
 		if (isUnlisted(vendor, position.name)) return this.#message.skip("unread", path, value);
-		position.signal ??= describeSignal(scope, value);
+		if (position.signal === undefined) {
+			position.signal = describeSignal(scope, value);
+			reportSuccessor(scope, position.signal.name, this.#message);
+		}
 		// A neighbour's unit may differ from row to row. The device's documented format takes precedence over it.
 		const stated = unit ?? (position.signal.unit === undefined ? impliedUnit(scope) : undefined);
 		sensor.add(

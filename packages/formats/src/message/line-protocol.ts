@@ -52,7 +52,11 @@ export function addFields(
 
 /** Like {@link addFields}, under the name of the point's series. */
 export function addPoint(point: Point, flattener: Flattener, scope: Scope): ReturnType<typeof addFields> {
-	const position = seriesOf(point).reduce((at, key) => at.child(key), scope.position);
+	const [measurement, ...values] = seriesOf(point);
+	const position = [...point.tags.keys()].reduce(
+		(at, key, index) => at.child(key, "tag").child(values[index]!),
+		scope.position.child(measurement!),
+	);
 	return addFields(point, flattener, { ...scope, position });
 }
 

@@ -1,8 +1,9 @@
 import { isRecord, type JsonPath, type JsonRecord, valueAt } from "@sensocto/protocol";
 import { recipeSchema } from "@sensocto/protocol/schemas";
 import { type AppliedRow, apply, choosesRows } from "../recipe/apply.ts";
+import { columnOf } from "../recipe/apply-column.ts";
 import { type Vendor, vendorOf } from "../recipe/apply-vendor.ts";
-import { isSecret } from "../recipe/names.ts";
+import { isSecret, roleOf } from "../recipe/names.ts";
 import type { Recipe } from "../recipe/recipe.ts";
 import { findVaryingTime } from "../table/record-times.ts";
 import { Flattener, type Scope } from "./flatten.ts";
@@ -10,9 +11,11 @@ import { checkRows, unreadable } from "./payload-limits.ts";
 import { namedQuantity, withPlainName, withPlainValue } from "./quantity-names.ts";
 import type { Readings, SensorReadings } from "./readings.ts";
 import { deviceKeys, isId, labelKeys, labelsOf, senderKeys, signalKey } from "./record-labels.ts";
+import { mayBeTag } from "./record-tags.ts";
 import { findTime, readDateOrLocal } from "./record-time.ts";
 import { layoutOf, type RowLayout } from "./row-layout.ts";
 import { isSenml, readSenml } from "./senml.ts";
+import { join } from "./signal-names.ts";
 import { suggest } from "./suggest.ts";
 
 /** The destination of a message. */
@@ -24,6 +27,9 @@ export interface Target {
 	/** Whether the sensor is the device that the message names. */
 	readonly isDevice?: boolean;
 }
+
+/** Number of the fields of a row that are compared with the names of its signals. */
+const MAX_TAGS = 4;
 
 type Place = "message" | "row";
 
@@ -196,6 +202,9 @@ export class JsonReader {
 		const labelsFor = labelKeys(records, arrived, true);
 		const keysOf = (row: JsonRecord) => (place === "message" ? senderKeys(row, isGuessed) : deviceKeys(row));
 		const isFlat = applied !== undefined && recipe.rows?.path !== undefined;
+		const tags = this.#flattener
+			.tagsOf(records, (row) => [...keysOf(row), ...labelsFor(row)], applied)
+			.filter((key) => !this.#sensor.skips(key));
 		let devices: Set<string> | undefined;
 		const isAlone = (): boolean => {
 			devices ??= new Set(records.map((row) => labelsOf(row, keysOf(row)).join("/")));
@@ -232,7 +241,7 @@ export class JsonReader {
 				this.#hasStoredDevice = true;
 			}
 			const before = sensor.readings.length;
-			const labels = labelsFor(row);
+			const labels = withTags(row, tags, labelsFor(row), keys, sensor);
 			const mayBeNamed = place === "row";
 			const plain = mayBeNamed ? withPlainName(row) : row;
 			const quantity = mayBeNamed ? namedQuantity(plain, false) : undefined;
@@ -325,6 +334,29 @@ export class JsonReader {
 		const rootPath = keys.reduce<JsonPath>((parent, key) => ({ parent, key }), path);
 		this.#flattener.record(root, { ...scope, path: rootPath }, { place: timeFields ? "body" : "nested" });
 	}
+}
+
+/** Returns the fields that name a row. A row that arrives alone keeps the signals that it had in a list. */
+function withTags(
+	row: JsonRecord,
+	tags: readonly string[],
+	labels: readonly string[],
+	deviceKeys: readonly string[],
+	{ recipe }: SensorReadings,
+): readonly string[] {
+	if (tags.length > 0) return [...tags.filter((key) => key in row), ...labels];
+	const keys = Object.keys(row);
+	const hasSignal = (tag: string): boolean => {
+		const name = labelsOf(row, [tag, ...labels]).reduce(join, "");
+		const nameOf = (key: string): string => (roleOf(key, row[key]) === "value" ? name : join(name, key));
+		const names = keys.flatMap((key) => (key !== tag && columnOf(recipe, nameOf(key)) ? nameOf(key) : []));
+		// A signal with a recorded source finds its field without a label.
+		return names.length > 0 && !Object.values(recipe.sources ?? {}).includes(names[0]!);
+	};
+	const isOpen = (key: string): boolean =>
+		mayBeTag(row, key) && !labels.includes(key) && !deviceKeys.includes(key);
+	const tag = keys.filter(isOpen).slice(0, MAX_TAGS).find(hasSignal);
+	return tag === undefined ? labels : [tag, ...labels];
 }
 
 const at = (record: JsonRecord, path: string): unknown => valueAt(record, path.split("."));

@@ -132,6 +132,7 @@ export class SensorReadings {
 	/** Whether the device has sent a message without values, which keeps its sensor online. */
 	isHeartbeat = false;
 	readonly #message: Readings;
+	readonly #storedRecipe: StoredRecipe;
 	readonly #given: SensorSetup["given"];
 	readonly columns = new SensorColumns({
 		column: (field) => this.#storedColumn(field),
@@ -144,7 +145,7 @@ export class SensorReadings {
 
 	constructor(id: string, message: Readings) {
 		const { given, isNew = false, recipe } = message.setupOf(id);
-		this.recipe = recipe;
+		this.recipe = this.#storedRecipe = recipe;
 		this.isNew = isNew;
 		this.#given = given;
 		this.id = id;
@@ -169,7 +170,8 @@ export class SensorReadings {
 	/** The parts of the recipe that this message has suggested, if any. */
 	get addition(): StoredRecipe | undefined {
 		const { added } = this.columns;
-		if (added.size === 0 && this.recipe.columns !== undefined) return undefined;
+		if (added.size === 0 && this.recipe === this.#storedRecipe && this.recipe.columns !== undefined)
+			return undefined;
 		return { ...this.recipe, columns: Object.fromEntries(added) };
 	}
 

@@ -42,7 +42,8 @@ const mayHaveLabel = (record: unknown): boolean =>
 const hasValue = (record: JsonRecord): boolean =>
 	Object.keys(record).some((key) => roleOf(key, record[key]) === "value");
 
-const hasPlainValue = (record: JsonRecord): boolean =>
+/** Whether a record has one value, which the other fields describe. */
+export const hasPlainValue = (record: JsonRecord): boolean =>
 	Object.entries(record).some(([key, value]) => roleOf(key, value) === "value" && typeof value !== "object");
 
 /** Whether a value is a text that can name something. */
@@ -88,7 +89,8 @@ export function senderKeys(record: JsonRecord, isGuessed = false): readonly stri
 	let key =
 		findKey(record, ADDRESS_NAMES, isHardwareAddress) ??
 		findKey(record, SERIAL_NAMES, (value) => isId(value) && SERIAL_NUMBER.test(String(value)));
-	if (isGuessed && isText(record.id) && CHOSEN_NAME.test(record.id)) key ??= "id";
+	if (isGuessed && isText(record.id) && /^[a-z]{3}/i.test(record.id) && CHOSEN_NAME.test(record.id))
+		key ??= "id";
 	if (isGuessed && isId(record.id) && isText(record.name) && !hasValue(record)) key ??= "name";
 	return key === undefined ? [] : [key];
 }
@@ -97,7 +99,8 @@ export function senderKeys(record: JsonRecord, isGuessed = false): readonly stri
 const SERIAL_NUMBER = /^(?!1\d{9}|20[2-9]\d{11})[\w-]{8,20}$/;
 
 /** Matches `kitchen` and `esp32-2`, but not the id of a single message. */
-const CHOSEN_NAME = /^(?!msg|message|event|evt|req)[a-z]{3,16}\d{0,3}(?:[-_](?:\d{1,3}|[a-z]+)){0,3}$/i;
+export const CHOSEN_NAME =
+	/^(?!msg|message|event|evt|req)[a-z]{1,16}\d{0,3}(?:[-_](?:\d{1,3}|[a-z]+)){0,3}$/i;
 
 const isHardwareAddress = (value: unknown): boolean => isText(value) && /^(?:\w\w:){5,7}\w\w$/.test(value);
 
@@ -115,11 +118,12 @@ export function labelKeys(
 	if (isTopLevel && !items.some(mayHaveLabel)) return () => [];
 	// A single message has no other record from which a name could distinguish it.
 	const records = isTopLevel && items.length === 1 ? [] : items.filter(isRecord);
-	// In a series, a numeric id counts the records. It names a channel only if records share their time.
+	// In a series, a numeric id counts the records. It names a channel only if records share their time, or repeat it.
 	const [first, second] = records.slice(0, 2).map((record) => findTime(record, arrived, "row").time);
+	const namesChannel = first === second || new Set(records.map(({ id }) => id ?? {})).size < records.length;
 	const isLabel = (value: unknown, name: string): boolean =>
 		(isText(value) && !UUID.test(value)) ||
-		(typeof value === "number" && (name === "channel" || (name === "id" && first === second)));
+		(typeof value === "number" && (name === "channel" || (name === "id" && namesChannel)));
 	const shared = LABEL_NAMES.find((name) => {
 		const values = new Set<unknown>();
 		for (const record of records) {

@@ -8,6 +8,7 @@ import {
 } from "@sensocto/protocol";
 import { isSecret } from "../recipe/names.ts";
 import type { Readings, SensorReadings } from "./readings.ts";
+import { SignalNames } from "./signal-names.ts";
 
 /** Times below this many seconds are relative to the present (RFC 8428, section 4.5.3). */
 export const ABSOLUTE_S = 2 ** 28;
@@ -48,10 +49,14 @@ export function readSenml(
 ): void {
 	const baseNames = new Set(pack.flatMap(({ bn }) => (typeof bn === "string" ? bn : [])));
 	const base: JsonRecord = {};
+	const [names, claimed] = [new SignalNames(sensor), new Map<string, string>()];
 	for (const [index, record] of pack.entries()) {
 		for (const key of ["bn", "bt", "bu", "bv", "bs"]) base[key] = record[key] ?? base[key];
 		const own = text(record.n);
-		const name = own === "" || baseNames.size > 1 ? text(base.bn) + own : own;
+		const full = text(base.bn) + own;
+		const short = own === "" || baseNames.size > 1 ? full : own;
+		const name = claimed.get(full) ?? names.claim({ path: full, hasTag: full !== short }, short, full);
+		claimed.set(full, name);
 		const seconds = sum(base.bt, record.t);
 		const time = seconds >= ABSOLUTE_S ? seconds * 1_000 : message.arrived + seconds * 1_000;
 		const stated = text(record.u ?? base.bu);

@@ -1,7 +1,9 @@
 import { LIMITS, readAttributeName } from "@sensocto/protocol";
+import { columnOf } from "../recipe/apply-column.ts";
 import { cached } from "../recipe/cached.ts";
+import { roleOf } from "../recipe/names.ts";
 import { PAYLOAD_LIMITS, tooLarge } from "./payload-limits.ts";
-import type { Signal } from "./readings.ts";
+import type { SensorReadings, Signal } from "./readings.ts";
 
 /** How a field contributes to the names of the signals in it. */
 export type Step =
@@ -10,7 +12,73 @@ export type Step =
 	/** Adds a channel number. The signal's type still follows from the key before it. */
 	| "channel"
 	/** Adds nothing, unless the name would then be that of another field. */
-	| "wrapper";
+	| "wrapper"
+	/** Like a wrapper, but the name must not be that of another tag in an earlier message either. */
+	| "tag";
+
+/** Where a signal's values come from. */
+interface Source {
+	/** The keys, labels and tags that lead to the field. Unlike a name, it is unambiguous. */
+	readonly path: string;
+	readonly hasTag: boolean;
+}
+
+/**
+ * Assigns the names of one sensor's signals. Two sources never get the same name. The recipe records the owner of a name that
+ * sources can compete for, so that neither their order nor the absence of one changes it.
+ */
+export class SignalNames {
+	readonly #sensor: SensorReadings;
+	/** The signals of this message, by id. */
+	readonly #taken = new Map<string, { readonly name: string; readonly source: Source }>();
+	/** The sources that the recipe has recorded, by the ids of their signals. */
+	readonly #recorded: Map<string, string>;
+
+	constructor(sensor: SensorReadings) {
+		this.#sensor = sensor;
+		this.#recorded = new Map(
+			Object.entries(sensor.recipe.sources ?? {}).map(([key, name]) => [idOf(name), key]),
+		);
+	}
+
+	/** Returns whether no known source feeds a signal. */
+	isFree(name: string): boolean {
+		return !this.#taken.has(idOf(name)) && !this.#recorded.has(idOf(name));
+	}
+
+	/** Returns a source's name: `short` if it is free, and otherwise one that is based on `full`. */
+	claim(source: Source, short: string, full: string): string {
+		const { recipe } = this.#sensor;
+		let name = recipe.sources?.[keyOf(source)];
+		if (name === undefined || this.#taken.has(idOf(name))) {
+			const rival = this.#taken.get(idOf(short));
+			// A device may state its tag only now and then.
+			const lacksTag =
+				!source.hasTag && rival === undefined && this.#recorded.get(idOf(short))?.startsWith(TAGGED);
+			const hasFull = source.hasTag && columnOf(recipe, full) !== undefined;
+			name = hasFull || !this.isFree(short) ? full : short;
+			for (let count = this.#taken.size || 1; !this.isFree(name); count++) name = `${count}_${full}`;
+			if (lacksTag) name = short;
+			if (rival !== undefined) this.#record(rival.source, rival.name);
+			if (source.hasTag || name !== short) this.#record(source, name);
+		}
+		this.#taken.set(idOf(name), { name, source });
+		return name;
+	}
+
+	#record(source: Source, name: string): void {
+		const { recipe } = this.#sensor;
+		const key = keyOf(source);
+		if (recipe.sources?.[key] !== undefined || this.#recorded.size >= LIMITS.attributesPerSensor) return;
+		if (!name.isWellFormed() || name.includes("\0")) return;
+		this.#recorded.set(idOf(name), key);
+		this.#sensor.recipe = { ...recipe, sources: { ...recipe.sources, [key]: name } };
+	}
+}
+
+const TAGGED = "#";
+
+const keyOf = ({ hasTag, path }: Source): string => (hasTag ? TAGGED : "") + checksumOf(path);
 
 /** A position in the structure of a message. The same field of all records in a list has one position. */
 export class Position {
@@ -23,22 +91,37 @@ export class Position {
 	/** The name including wrappers. */
 	readonly #fullName: string;
 	readonly #children = new Map<string, Position>();
-	readonly #taken: Set<string>;
+	readonly names: SignalNames;
+	readonly #source: Source;
+	/** The path that a tag continues. A tag identifies a record better than its place in a list. */
+	readonly #tagPath: string;
 	readonly #budget: { fields: number };
 
 	/** @param budget Counts the positions of the whole message. */
-	constructor(budget: { fields: number }, from?: { parent: Position; key: string; step: Step }) {
+	constructor(
+		budget: { fields: number },
+		from: SensorReadings | { parent: Position; key: string; step: Step },
+	) {
 		if (++budget.fields > PAYLOAD_LIMITS.fields)
 			throw tooLarge(`a message with more than ${PAYLOAD_LIMITS.fields} different fields`);
 		this.#budget = budget;
-		this.#taken = from === undefined ? new Set() : from.parent.#taken;
-		if (from === undefined) {
-			this.name = this.key = this.#fullName = "";
+		if (!("step" in from)) {
+			this.names = new SignalNames(from);
+			this.name = this.key = this.#fullName = this.#tagPath = "";
+			this.#source = { path: "", hasTag: false };
 			return;
 		}
 		const { key, parent, step } = from;
+		// An object with a `value` is the same source whether it is read whole or field by field.
+		const isValue = step === "wrapper" ? roleOf(key, 0) === "value" : key === "value" && !parent.isTop;
+		const path = isValue
+			? parent.#source.path
+			: `${step === "tag" ? parent.#tagPath : parent.#source.path}\n${key}`;
+		this.names = parent.names;
+		this.#source = { path, hasTag: step === "tag" || parent.#source.hasTag };
+		this.#tagPath = step === "channel" ? parent.#tagPath : path;
 		this.#fullName = join(parent.#fullName, key);
-		this.name = step === "wrapper" ? parent.name : join(parent.name, key);
+		this.name = step === "wrapper" || step === "tag" ? parent.name : join(parent.name, key);
 		this.key = step === "key" || (step === "channel" && parent.key === "") ? key : parent.key;
 	}
 
@@ -59,10 +142,7 @@ export class Position {
 
 	/** Reserves a name that no other position of the sensor has. */
 	claimName(): string {
-		const isFree = (name: string): boolean => !this.#taken.has(idOf(name));
-		const name = [this.name, this.#fullName].find(isFree) ?? `${this.#taken.size}_${this.#fullName}`;
-		this.#taken.add(idOf(name));
-		return name;
+		return this.names.claim(this.#source, this.name, this.#fullName);
 	}
 }
 
@@ -70,7 +150,7 @@ export class Position {
 export const idOf = cached((name) => readAttributeName(name)?.id ?? name);
 
 /** A top-level key is used as it is, so that the channel derives the id and keeps the key as the display name. */
-function join(name: string, key: string): string {
+export function join(name: string, key: string): string {
 	const last = key.slice(0, LIMITS.nameLength);
 	if (name === "") return last;
 	return `${name}_${last}`.replace(/[^\p{L}\p{N}\p{M}%+-]+/gu, "_").slice(-LIMITS.nameLength);

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { isSkipped, vendorColumn } from "../recipe/apply-vendor.ts";
-import { VENDORS } from "../recipe/vendors.ts";
+import { SHELLY } from "../recipe/families/shelly.ts";
+import { TASMOTA } from "../recipe/families/tasmota.ts";
 import type { ReadOptions } from "../recording/recording.ts";
 import { fileOf, readAll } from "../testing/read-all.ts";
 
@@ -55,13 +56,9 @@ describe("ambiguous files", () => {
 });
 
 describe("the recipes of vendors", () => {
-	it("are plain data", () => {
-		expect(JSON.parse(JSON.stringify(VENDORS))).toStrictEqual(VENDORS);
-	});
-
 	it("match names with wildcards and exceptions", () => {
 		const names = ["sys", "system", "wifi_ssid", "wifi_rssi", "meter_ts"];
-		expect(names.filter((name) => isSkipped(VENDORS.shellyStatus, name))).toEqual([
+		expect(names.filter((name) => isSkipped(SHELLY.recipes[0], name))).toEqual([
 			"sys",
 			"wifi_ssid",
 			"meter_ts",
@@ -69,6 +66,6 @@ describe("the recipes of vendors", () => {
 	});
 
 	it("apply a column to a numbered channel", () => {
-		expect(vendorColumn(VENDORS.tasmotaSensor, "SR04_Distance_2")?.unit).toBe("cm");
+		expect(vendorColumn(TASMOTA.recipes[1], "SR04_Distance_2")?.unit).toBe("cm");
 	});
 });

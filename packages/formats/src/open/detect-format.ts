@@ -7,7 +7,7 @@ import { readEvents } from "../events/read-events.ts";
 import { readFit } from "../fit/read-fit.ts";
 import { readGpx } from "../gpx/read-gpx.ts";
 import { readHrm } from "../hrm/read-hrm.ts";
-import { isNdjson, readNdjson, signalKeyOf } from "../json/read-ndjson.ts";
+import { isNdjson, readNdjson, signalKeyOf, tagKeysOf } from "../json/read-ndjson.ts";
 import { isLabChart, readLabChart } from "../labchart/read-labchart.ts";
 import { isLineProtocolFile, readLineProtocolFile, senmlOr } from "../message-log/message-files.ts";
 import type { Recipe } from "../recipe/recipe.ts";
@@ -93,7 +93,10 @@ export async function detectFormat(
 	if (lines[0] === EVENTS_HEADER && !needsTable(recipe)) return ["Table", readEvents];
 	if (isDelimited(recipe) && !/^\s*<\?xml/.test(text)) return tableFormat(file, lines, hasRate, recipe);
 	if (isNdjson(lines) && !needsTable(recipe))
-		return ["JSON Lines", (source, reading) => readNdjson(source, reading, signalKeyOf(lines))];
+		return [
+			"JSON Lines",
+			(source, reading) => readNdjson(source, reading, signalKeyOf(lines), tagKeysOf(lines)),
+		];
 	const readJson: ReadFile = async function* (json, reading) {
 		const table = await jsonTable(json, reading);
 		yield* (await generatedFormat(table, hasRate, recipe))[1](table, reading);

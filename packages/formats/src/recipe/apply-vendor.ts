@@ -1,5 +1,6 @@
 import { type JsonRecord, valueAt } from "@sensocto/protocol";
-import { VENDORS, type VendorColumn, type VendorRecipe } from "./vendors.ts";
+import { FAMILIES } from "./families/all-families.ts";
+import type { VendorColumn, VendorRecipe } from "./families/family.ts";
 
 /** A vendor's recipe, with what one device has added to it. */
 export interface Vendor extends VendorRecipe {
@@ -9,7 +10,7 @@ export interface Vendor extends VendorRecipe {
 
 const WILDCARDS: Readonly<Record<string, string>> = { "**": "[^]*", "*": "[^_]*", "?": "[^_]", "#": "\\d" };
 
-/** Compiled names by their text. They come only from {@link VENDORS}, which limits their number. */
+/** Compiled names by their text. They come only from {@link FAMILIES}, which limits their number. */
 const PATTERNS = { whole: new Map<string, RegExp>(), ending: new Map<string, RegExp>() };
 
 function matches(names: string, name: string, kind: keyof typeof PATTERNS): boolean {
@@ -38,12 +39,12 @@ export function vendorColumn({ columns }: Vendor, name: string): VendorColumn | 
 	return undefined;
 }
 
-const BY_CONTENT = Object.values<VendorRecipe>(VENDORS).flatMap((vendor) => {
+const BY_CONTENT = FAMILIES.flatMap(({ recipes = [] }) => recipes).map((vendor) => {
 	const tests = Object.entries(vendor.when ?? {}).map(([path, values]) => ({
 		keys: path.split("."),
 		values,
 	}));
-	return tests.length === 0 ? [] : { vendor, tests };
+	return { vendor, tests };
 });
 
 /** Returns the vendor's recipe that recognises a message by its content. */

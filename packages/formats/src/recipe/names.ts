@@ -40,6 +40,9 @@ const ROLES = new Map(
 	Object.entries(NAMES).flatMap(([role, names]) => names.map((name) => [name, role as Role] as const)),
 );
 
+/** Names of an envelope that readings have too: a microphone's level, a distance, the temperature of a heat source. */
+const READING_NAME = /^(?:mic|dst|source)$/i;
+
 const IDENTIFIER = /(?:[_-]ids?|[a-z]I[dD]s?|[Uu]uid|[Ee]ui|EUI)$/;
 
 /** Labels of personal data, which is never stored. */
@@ -109,11 +112,11 @@ export const PERSON_TITLE =
 
 /** Headers that often identify a participant or a device, but can also number the rows. */
 export const ID_TITLE =
-	/^(?:[ps]?id|vpn?|subj|mac|(?:person|user|athlete|player|animal|record|device|sensor|node|station)(?:[-_ ]?(?:id|n[or]|name|number|code))?)$/i;
+	/^(?:[ps]?id|vpn?|subj|mac|(?:room|raum|person|user|athlete|player|animal|record|device|sensor|node|station)(?:[-_ ]?(?:id|n[or]|name|number|code))?)$/i;
 
 /** Headers of a column that numbers participants or devices, and cannot be a measurement or a row number. */
 export const NUMBER_TITLE =
-	/^(?:i(?:sensor|device)|(?:person|user|athlete|player|animal|device|sensor|node|station)[-_ ]?(?:id|n[or]|number|index))$/i;
+	/^(?:id|register|i(?:sensor|device)|(?:person|user|athlete|player|animal|device|sensor|node|station)[-_ ]?(?:id|n[or]|number|index))$/i;
 
 /** Headers of a column that can name the source of each row, such as an accelerometer or a gyroscope. */
 export const STREAM_TITLE = /^(?:(?:sensor|data)[-_ ]?type|type|source|stream|location|room)$/i;
@@ -174,7 +177,8 @@ export const plainName = (key: string): string => nameOf(key).plain;
 /** Returns the role of a field, or undefined for an ordinary one. */
 export function roleOf(key: string, value: unknown): Role | undefined {
 	const { mayBeSecret, role } = nameOf(key);
-	return mayBeSecret && isSecret(key, value) ? "secret" : role;
+	if (mayBeSecret && isSecret(key, value)) return "secret";
+	return role === "envelope" && typeof value === "number" && READING_NAME.test(key) ? undefined : role;
 }
 
 export { isSecret };

@@ -116,13 +116,13 @@ describe("an export of InfluxDB", () => {
 		],
 		[
 			"only a title suggests a tag",
-			`time,room,metric,value\n${rows(20, (k) => `${iso(k)},r${k % 2},x,1`)}`,
+			`time,site,metric,value\n${rows(20, (k) => `${iso(k)},r${k % 2},x,1`)}`,
 			{},
 		],
 	])("reports mixed series if %s", async (_, text, options) => {
 		const { messages, signals } = await read(text, options);
 		expect(signals).toHaveLength(1);
-		expect(messages).toContain('different values of "room" share a signal');
+		expect(messages).toMatch(/different values of "(?:room|site)" share a signal/);
 	});
 });
 

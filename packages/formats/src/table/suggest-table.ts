@@ -2,7 +2,7 @@ import { convertUnit, findAttributeType, HOUR_MS, isUnit, type JsonRecord, phras
 import { mayBeVoltage, waveformOfFile } from "../columns/signal-types.ts";
 import { isLocal } from "../message/record-time.ts";
 import { isUnitText, splitName, unitInCell } from "../recipe/name-units.ts";
-import { PERSONAL_LABEL, TIME_NAME } from "../recipe/names.ts";
+import { PERSONAL_LABEL, PLACE_TITLE, TIME_NAME } from "../recipe/names.ts";
 import { passes } from "../recipe/row-fields.ts";
 import { type StatedUnit, unitAmong, unitsIn } from "../recipe/stated-units.ts";
 import { baseName } from "../recording/base-name.ts";
@@ -84,6 +84,9 @@ export function suggestTable(
 	// In a wide table written by Sensocto, "signal" and "value" are ordinary column names.
 	const long = isDescribed || (isOwn && !names.includes("attribute_id")) ? null : longOf(context, all);
 	const times = time && Float64Array.from(data, stampReader(time.stamps, number));
+	// An export of InfluxDB lists its series, so its places separate them only where that is necessary.
+	const isTagged = (index: number, name: string): boolean =>
+		known.series?.tags.includes(index) === true && PLACE_TITLE.test(name);
 	const named =
 		chosen.sensor !== undefined
 			? chosen.sensor
@@ -91,7 +94,9 @@ export function suggestTable(
 				? null
 				: findPersonColumn(
 						context,
-						all.filter(({ index }) => index !== long?.signal && !isOmitted(index)),
+						all.filter(
+							({ index, name }) => index !== long?.signal && !isOmitted(index) && !isTagged(index, name),
+						),
 						long === null ? times : null,
 					);
 	const series = known.series?.tags.every((at) => known.series?.header[at] === names[at])

@@ -122,6 +122,7 @@ import { formulasMigration } from "./migrations/0650-formulas.ts";
 import { upgradeGateOf18Migration } from "./migrations/0700-upgrade-gate.ts";
 import { upgradeReportMigration } from "./migrations/0701-upgrade-report.ts";
 import { statedUnitsMigration } from "./migrations/0710-stated-units.ts";
+import { oneGenerationMigration } from "./migrations/0720-one-generation.ts";
 import { learnedZonesMigration } from "./migrations/0730-learned-zones.ts";
 import { movedDatesMigration } from "./migrations/0731-moved-dates.ts";
 import { splitEntitiesMigration } from "./migrations/0740-split-entities.ts";
@@ -266,6 +267,7 @@ export const MIGRATIONS: Migrations = {
 	"0700-upgrade-gate": { ...upgradeGateOf18Migration, isCompatible: true },
 	"0701-upgrade-report": { ...upgradeReportMigration, isCompatible: true },
 	"0710-stated-units": { ...statedUnitsMigration, isCompatible: true },
+	"0720-one-generation": { ...oneGenerationMigration, isCompatible: true },
 	"0730-learned-zones": { ...learnedZonesMigration, isCompatible: true },
 	"0731-moved-dates": { ...movedDatesMigration, isCompatible: true },
 	"0740-split-entities": { ...splitEntitiesMigration, isCompatible: true },

@@ -1,4 +1,5 @@
 import type { Kysely } from "kysely";
+import { removeRules } from "./previous-recipes.ts";
 import { storeCurrentUnits } from "./previous-units.ts";
 
 /**
@@ -12,4 +13,4 @@ import { storeCurrentUnits } from "./previous-units.ts";
 export type GateStep = (db: Kysely<unknown>) => Promise<void>;
 
 /** The steps of this release, in order. */
-export const GATE_STEPS: readonly GateStep[] = [storeCurrentUnits];
+export const GATE_STEPS: readonly GateStep[] = [storeCurrentUnits, removeRules];

@@ -1,4 +1,5 @@
 import type { Recipe } from "@sensocto/protocol/schemas";
+import { type Kysely, sql } from "kysely";
 
 // Version 1.7 rejects `keep_late_lines`, and keeps such lines if a recipe's `rules` are 1.3 or earlier.
 
@@ -14,4 +15,12 @@ export function toPreviousRecipe(recipe: Recipe, isGateOpen: boolean): Recipe {
 	if (isGateOpen) return { ...rest, ...(keeps && { keep_late_lines: true }) };
 	const fitting = keeps === keepsLateLines(recipe) ? rules : keeps ? "1.3" : "1.7";
 	return { ...rest, ...(fitting && { rules: fitting }) };
+}
+
+/** Replaces `rules` in the stored recipes, once no node of version 1.7 needs it. */
+export async function removeRules(db: Kysely<unknown>): Promise<void> {
+	await sql`
+		update sensor_recipes set recipe = recipe - 'rules'
+			|| case when recipe ->> 'rules' <= '1.3' then '{"keep_late_lines": true}' else '{}' end::jsonb
+		where recipe -> 'rules' is not null`.execute(db);
 }

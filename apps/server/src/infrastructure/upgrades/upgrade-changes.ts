@@ -14,6 +14,18 @@ export const UPGRADE_CHANGES = {
 		summary: phrase`The dates of these sensors were moved to their arrival, and are now stored as the device sends them.`,
 		step: phrase`Set the device's clock, or remove the time from its messages.`,
 	},
+	recipe_completed: {
+		summary: phrase`The recipes of these sensors now state that they use the arrival time, or that all messages belong to one sensor, as before.`,
+		step: phrase`To use the time or the device ID in the messages, change the recipe.`,
+	},
+	unit_read: {
+		summary: phrase`The unit that the device states for these signals is now applied, so their values may change. Their alarm limits are suspended.`,
+		step: phrase`Convert or keep the limits, and rescale the older samples if they differ.`,
+	},
+	signal_succeeded: {
+		summary: phrase`These signals may have mixed several quantities, which now get signals of their own. Their alarm limits are suspended.`,
+		step: phrase`If the sensor's page names a newer signal, create the alarm there. Otherwise keep the limits.`,
+	},
 	single_destination: {
 		summary: phrase`An MQTT state topic that fed two sensors now feeds only the older one, and its alarms have moved there.`,
 		step: phrase`Check the alarms, use the older sensor in rooms, formulas and programs, and delete the other one.`,

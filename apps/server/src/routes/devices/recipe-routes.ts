@@ -16,6 +16,7 @@ import type { SensorsStateAgent } from "../../domain/sensors/listing/sensors-sta
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { type Identity, OPEN } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
+import { chosenParts } from "../../web/payloads/chosen-parts.ts";
 import { knownAttributes } from "../../web/payloads/known-attributes.ts";
 import type { MessageReader } from "../../web/payloads/message-reader.ts";
 import type { RecentInput, RecentMessages } from "../../web/payloads/recent-messages.ts";
@@ -94,6 +95,8 @@ export async function recipeRoutes(app: TypedApp, context: RecipeRoutesContext):
 				text: redact(textOf(message)),
 			})),
 			misfits: [...(input?.misfits.values() ?? [])],
+			chosen: [...(recipe?.chosen ?? [])],
+			successors: { ...recipe?.successors },
 			offers: input === undefined ? [] : offersFor(who, sensorId, input),
 		};
 	}
@@ -102,7 +105,12 @@ export async function recipeRoutes(app: TypedApp, context: RecipeRoutesContext):
 	function change(sensorId: string, requested: Recipe) {
 		const record = recordOf(sensorId);
 		const before = recipes.get(sensorId) ?? NEW_SENSOR.recipe;
-		const recipe = { columns: {}, ...withoutFacts(requested), ...factsOf(before) };
+		const recipe = {
+			columns: {},
+			...withoutFacts(requested),
+			...factsOf(before),
+			chosen: chosenParts(before, requested),
+		};
 		const { attributes } = directory.get().show(sensorId);
 		return { attributes, recipe, record, labels: changedLabels(before, recipe, attributes) };
 	}

@@ -126,7 +126,13 @@ function readForm(content: string): unknown {
 	const fields = [...new URLSearchParams(pairs)];
 	if (fields.length > PAYLOAD_LIMITS.fields)
 		throw tooLarge(`a form with more than ${PAYLOAD_LIMITS.fields} fields`);
-	return checkLimits(Object.fromEntries(fields.map(([name, value]) => [name, parseValue(quoteKeys(value))])));
+	const counts = new Map<string, number>();
+	const entries = fields.map(([name, value]) => {
+		const count = (counts.get(name) ?? 0) + 1;
+		counts.set(name, count);
+		return [count === 1 ? name : `${name}_${count}`, parseValue(quoteKeys(value))];
+	});
+	return checkLimits(Object.fromEntries(entries));
 }
 
 /** Turns `{power:100}` into JSON. Sketches omit the quotes, which a URL would have to escape. */

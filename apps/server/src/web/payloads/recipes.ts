@@ -13,8 +13,20 @@ export function extended(recipe: StoredRecipe | undefined, addition: StoredRecip
 	const columns = new Map(Object.entries(recipe?.columns ?? {}));
 	for (const [field, column] of Object.entries(addition.columns ?? {}))
 		if (!columns.has(field) && columns.size < RECIPE_LIMITS.columns) columns.set(field, column);
-	return { ...(recipe ?? addition), columns: Object.fromEntries(columns) };
+	const series = recipe?.series ?? addition.series;
+	const facts = {
+		...(series && { series }),
+		...(addition.sources && { sources: { ...addition.sources, ...recipe?.sources } }),
+		...(addition.successors && { successors: { ...addition.successors, ...recipe?.successors } }),
+	};
+	return { ...(recipe ?? addition), ...facts, columns: Object.fromEntries(columns) };
 }
+
+const MERGE_FACTS = sql`sources = excluded.sources || stored.sources, successors = excluded.successors || stored.successors`;
+
+/** Returns the facts of a row that are not empty. */
+const factsIn = (facts: Pick<StoredRecipe, "chosen" | "sources" | "successors">): typeof facts =>
+	Object.fromEntries(Object.entries(facts).filter(([, value]) => Object.keys(value).length > 0));
 
 /**
  * The recipes of all sensors.
@@ -55,12 +67,19 @@ export class Recipes {
 
 	/** Replaces a sensor's recipe. */
 	async replace(sensorId: string, recipe: StoredRecipe): Promise<void> {
+		const { chosen = [], sources = {}, successors = {}, ...parts } = recipe;
 		const { isOpen } = this.#gate;
-		const row = toPreviousRecipe(isOpen ? recipe : toPreviousUnits(recipe), isOpen);
-		await sql`insert into sensor_recipes values (${sensorId}, ${JSON.stringify(row)})
-			on conflict (sensor_id) do update set recipe = excluded.recipe`.execute(this.#kysely);
+		const row = toPreviousRecipe(isOpen ? parts : toPreviousUnits(parts), isOpen);
+		const values = [row, sources, successors, chosen].map((value) => JSON.stringify(value));
+		await sql`insert into sensor_recipes as stored values (${sensorId}, ${sql.join(values)})
+			on conflict (sensor_id) do update set recipe = excluded.recipe, chosen = excluded.chosen, ${MERGE_FACTS}`.execute(
+			this.#kysely,
+		);
 		this.unsaved.delete(sensorId);
-		this.#bySensor.set(sensorId, fromPreviousUnits(fromPreviousRecipe(row)));
+		this.#bySensor.set(sensorId, {
+			...fromPreviousUnits(fromPreviousRecipe(row)),
+			...factsIn({ chosen, sources, successors }),
+		});
 	}
 
 	/** Drops the recipe of a sensor that no longer exists. Erasure deletes its row. */
@@ -77,8 +96,8 @@ export class Recipes {
 			: all.where(sql<boolean>`sensor_id = any(${sensorIds})`)
 		).execute();
 		for (const id of sensorIds ?? []) if (!this.unsaved.has(id)) this.#bySensor.delete(id);
-		for (const { recipe: row, sensor_id } of rows) {
-			const recipe = fromPreviousUnits(fromPreviousRecipe(row));
+		for (const { recipe: row, sensor_id, ...facts } of rows) {
+			const recipe = { ...fromPreviousUnits(fromPreviousRecipe(row)), ...factsIn(facts) };
 			const unsaved = this.unsaved.get(sensor_id);
 			this.#bySensor.set(sensor_id, unsaved === undefined ? recipe : extended(recipe, unsaved));
 		}
@@ -90,10 +109,12 @@ export class Recipes {
 		const additions = Object.fromEntries([...batch].filter(([id]) => this.unsaved.has(id)));
 		const { rows } = await sql<{ sensor_id: string }>`
 			insert into sensor_recipes as stored
-			select key, value from jsonb_each(${JSON.stringify(additions)}::jsonb)
+			select key, value - '{chosen,sources,successors}'::text[], coalesce(value -> 'sources', '{}'), coalesce(value -> 'successors', '{}')
+			from jsonb_each(${JSON.stringify(additions)}::jsonb)
 			where exists (select from sensors where external_id = key)
-			on conflict (sensor_id) do update set recipe = jsonb_set(
-				stored.recipe, '{columns}', (excluded.recipe -> 'columns') || coalesce(stored.recipe -> 'columns', '{}')
+			on conflict (sensor_id) do update set ${MERGE_FACTS}, recipe = jsonb_set(
+				jsonb_strip_nulls(jsonb_build_object('series', excluded.recipe -> 'series')) || stored.recipe,
+				'{columns}', (excluded.recipe -> 'columns') || coalesce(stored.recipe -> 'columns', '{}')
 			)
 			returning sensor_id`.execute(this.#kysely);
 		const stored = new Set(rows.map(({ sensor_id }) => sensor_id));

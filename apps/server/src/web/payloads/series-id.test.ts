@@ -29,10 +29,10 @@ describe("series with the same tag values", () => {
 		expect(await written(["m,b=z v=4"], device)).toContain("m/b=z v - 2,4");
 	});
 
-	it("keep sharing a sensor of an earlier release", async () => {
+	it("no longer share a sensor that has no series yet", async () => {
 		const device = new TestDevice();
 		device.recipes.set("m/z", OLD);
-		expect(await written(LINES, device)).toEqual(["m/z v - 1,2,4,3"]);
+		expect(await written(LINES, device)).toEqual(["m/z v - 1,3", "m/b=z v - 2,4"]);
 	});
 });
 

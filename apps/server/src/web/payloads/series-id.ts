@@ -26,7 +26,9 @@ export function seriesSensor(point: Point, message: Readings): SensorReadings {
 	if (earlier !== undefined) return message.sensor(earlier);
 	const series = seriesChecksum(point);
 	const { series: owner } = plain.recipe;
-	if (owner === series || (owner === undefined && !plain.isNew)) return plain;
+	// An existing sensor without a series belongs to the first one that arrives.
+	if (owner === undefined && !plain.isNew) plain.recipe = { ...plain.recipe, series };
+	if (plain.recipe.series === series) return plain;
 	const keyed = keyedSeriesOf(point).join("/");
 	const ids = [...(fits(keyed) ? [keyed] : []), shortened(keyed, series)];
 	const own = ids.find((id) => message.setupOf(id).recipe.series === series);
@@ -44,8 +46,9 @@ function seriesId(point: Point, setupOf: SetupOf): string {
 	const whole = seriesOf(point).join("/");
 	const id = fits(whole) ? whole : shortened(whole, whole);
 	if (!setupOf(id).isNew) return id;
+	const series = seriesChecksum(point);
 	const isEarlier = (each: string): boolean =>
-		!setupOf(each).isNew && setupOf(each).recipe.series === undefined;
+		!setupOf(each).isNew && (setupOf(each).recipe.series ?? series) === series;
 	const { masked, plain } = earlierSeriesId(point);
 	if (fits(plain) && isEarlier(plain)) return plain;
 	return isEarlier(shortened(masked, plain)) ? shortened(masked, plain) : id;

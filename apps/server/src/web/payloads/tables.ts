@@ -1,11 +1,14 @@
 import type { Recipe } from "@sensocto/formats";
+import type { StoredRecipe } from "@sensocto/formats/messages";
 import type { Stamped } from "../../infrastructure/database/schema.ts";
 
 declare module "../../infrastructure/database/schema.ts" {
 	interface Schema {
 		message_mappings: MessageMappingsTable;
 		announcements: AnnouncementsTable;
-		sensor_recipes: { sensor_id: string; recipe: Recipe };
+		sensor_recipes: { sensor_id: string; recipe: Recipe } & Required<
+			Pick<StoredRecipe, "chosen" | "sources" | "successors">
+		>;
 	}
 }
 

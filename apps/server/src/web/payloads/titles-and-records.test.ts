@@ -47,17 +47,20 @@ describe("a posted table", () => {
 		return times.map((time) => time - times[0]);
 	}
 
-	it("does not take a constant column as its time, except in a sensor of an earlier release", async () => {
+	it("does not take a constant column as its time", async () => {
 		const logged = (at) => `2027-01-01 00:00:00,2027-01-03 10:0${at}:00,20`;
 		expect(await steps("timestamp,logged,temp", logged)).toEqual([0, 60_000, 120_000, 180_000]);
-		expect(await steps("timestamp,logged,temp", logged, new TestDevice(OLD))).toEqual([0, 0, 0, 0]);
 		const elapsed = (at) => `2027-01-03 10:00:00,${(at / 2).toFixed(1)},20`;
 		expect(await steps("start_time,t,temp", elapsed)).toEqual([0, 500, 1_000, 1_500]);
 	});
 
 	it("keeps the common time of rows that describe different things", async () => {
 		const row = (at) => `2027-01-03 12:00:00,2027-01-03 10:0${at}:00,shelf ${at},20`;
-		expect(await steps("timestamp,logged,place,temp", row)).toEqual([0, 0, 0, 0]);
+		const device = new TestDevice();
+		await device.send("/a", ["timestamp,logged,place,temp", ...[0, 1, 2].map(row)].join("\n"));
+		const temps = device.signals.filter(([, id]) => id.endsWith("temp"));
+		expect(temps.map(([, id]) => id)).toEqual(["shelf_0_temp", "shelf_1_temp", "shelf_2_temp"]);
+		expect(new Set(temps.flatMap((signal) => signal[5])).size).toBe(1);
 	});
 
 	it.each(["time,lat,lon,altitude\n,deg,deg,ft", "time,lat [°],lon [°],altitude [ft]"])(

@@ -4,6 +4,7 @@ import { MediaQuery } from "svelte/reactivity";
 import { isRecording } from "../../charts/trend/data/is-recording.ts";
 import ExportSignals from "../../features/export/export-signals.svelte";
 import PageHeader from "../../features/page-header/page-header.svelte";
+import SuccessorNotes from "../../features/recipes/successor-notes.svelte";
 import RecordButton from "../../features/recordings/record-button.svelte";
 import PlayLive from "../../features/replays/play-live.svelte";
 import PlayingNow from "../../features/replays/playing-now.svelte";
@@ -118,6 +119,7 @@ $effect(() => (isEmpty ? dwell(id) : undefined));
 				{#if formulaId === undefined}
 					<UnitChoices {sensor} {permissions} />
 				{/if}
+				<SuccessorNotes {sensor} mayRead={() => permissions.mayEditRecipe} />
 				<RecipeWarnings {id} {permissions} />
 			</div>
 		{/if}

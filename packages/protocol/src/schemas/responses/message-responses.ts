@@ -77,6 +77,14 @@ export const sensorRecipeSchema = z.object({
 		.array(z.object({ topic: z.string(), at: z.iso.datetime(), text: z.string() }))
 		.describe("The last messages, oldest first and without secrets."),
 	misfits: z.array(misfitSchema).describe("The parts of messages that did not fit the recipe."),
+	chosen: z
+		.array(z.string())
+		.describe(
+			"The parts that the owner has set, such as `columns.temp.unit`. The server has taken any other unit from the device, and suggested the rest.",
+		),
+	successors: z
+		.record(z.string(), z.string())
+		.describe("By the ID of a signal: the older signal that its field has fed before."),
 	offers: z
 		.array(z.object({ sensor_id: z.string(), sensor_name: z.string(), recipe: recipeSchema }))
 		.describe(

@@ -13,6 +13,7 @@ import {
 	readMeasurement,
 } from "@sensocto/protocol";
 import type { AttributeStore } from "../../samples/attribute-store.ts";
+import { frameIds } from "./frame-ids.ts";
 import {
 	FrameReader,
 	type PastAttributes,
@@ -64,6 +65,7 @@ export class PendingFrame {
 	/** The index in the frame of each measurement. */
 	readonly #positions: number[] = [];
 	readonly #malformed: RefusedValue[] = [];
+	#idOf: ReturnType<typeof frameIds> | undefined;
 
 	constructor(values: readonly unknown[], options: FrameOptions = {}) {
 		this.#values = values;
@@ -99,7 +101,7 @@ export class PendingFrame {
 		interrupted?: ReadonlySet<string>,
 	): Generator<void, SampleRefusal | null> {
 		for (const [index, value] of this.#values.entries()) {
-			const measurement = this.#validate(value, index, store);
+			const measurement = this.#validate(value, index, store, past);
 			if (this.#options.isLarge && typeof measurement?.payload !== "number") yield;
 		}
 		const reader = new FrameReader(
@@ -136,9 +138,14 @@ export class PendingFrame {
 		return parts;
 	}
 
-	#validate(value: unknown, index: number, store: AttributeStore): Measurement | undefined {
+	#validate(
+		value: unknown,
+		index: number,
+		store: AttributeStore,
+		past: PastAttributes,
+	): Measurement | undefined {
 		const read = readMeasurement(value);
-		const measurement = isProblem(read) ? this.#validateNamed(value, index) : read;
+		const measurement = isProblem(read) ? this.#validateNamed(value, index, store, past) : read;
 		if (measurement === undefined) return undefined;
 		if (measurement !== value) {
 			// A copy has a timestamp in whole milliseconds.
@@ -155,10 +162,22 @@ export class PendingFrame {
 	}
 
 	/** Derives an id from the attribute's name, or records why the value is no measurement. */
-	#validateNamed(value: unknown, index: number): Measurement | undefined {
+	#validateNamed(
+		value: unknown,
+		index: number,
+		store: AttributeStore,
+		past: PastAttributes,
+	): Measurement | undefined {
 		const { ids, measurements, refused } = readEach([value]);
 		for (const each of refused) this.#malformed.push({ ...each, index });
-		for (const [name, id] of ids) this.#options.ids?.set(name, id);
+		for (const [name, derived] of ids) {
+			this.#idOf ??= frameIds(
+				this.#values,
+				(id) => store.get(id) !== undefined || past.some(({ attribute_id }) => attribute_id === id),
+			);
+			measurements[0]!.attribute_id = this.#idOf(name, derived);
+			this.#options.ids?.set(name, measurements[0]!.attribute_id);
+		}
 		return measurements[0];
 	}
 }

@@ -1,7 +1,7 @@
 import { hash } from "node:crypto";
 import type { KnownAttribute, Readings } from "@sensocto/formats/messages";
+import { ESPHOME_STATE } from "@sensocto/formats/messages";
 import { isMissing, LIMITS, readAttributeName, ValueReader } from "@sensocto/protocol";
-import { ESPHOME_STATE } from "./device-topics.ts";
 import type { Announced } from "./publication.ts";
 
 /** The state topic of an entity, as ESPHome and Home Assistant's `mqtt_statestream` use it. */

@@ -77,7 +77,7 @@ describe("readPublication", () => {
 		expect(values("tele/p/INFO1", { Info1: { Module: "Plug" } })).toBe("");
 		expect(read("stat/p/RESULT", { Button1: { Action: "HOLD" } }).message.unread).toHaveLength(1);
 		const zigbee = { ZbReceived: { "0x01": { Device: "0x01", Temperature: 6, Endpoint: 1 } } };
-		expect(values("tele/p/SENSOR", zigbee)).toBe("p/0x01 Temperature=6");
+		expect(values("tele/p/SENSOR", zigbee)).toBe("p/0x01 Temperature=6 °C");
 	});
 
 	it("reads Tasmota's time like any other", () => {
@@ -242,7 +242,7 @@ describe("readPublication", () => {
 		expect(values("meters/4711", { id: "4711", total_m3: 5 })).toContain("meters/4711 total_m3=5 m³");
 		expect(values("ble", { addr: "0A:00:00:00:00:01", rssi: -60 })).toContain("ble rssi=-60");
 		expect(values("mesh", { type: "telemetry", from: 9, sender: "!1", payload: { voltage: 4 } })).toBe(
-			"9 voltage=4",
+			"9 voltage=4 V",
 		);
 		for (const [topic, payload] of [
 			["lamp/set", { device: "a", level: 1 }],

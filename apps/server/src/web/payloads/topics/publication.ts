@@ -1,5 +1,9 @@
 import type { Readings } from "@sensocto/formats/messages";
 import {
+	DEVICE_TOPICS,
+	type DeviceTopic,
+	ENTITY_STATE,
+	ESPHOME_STATE,
 	findTime,
 	hasField,
 	isQuantity,
@@ -9,7 +13,6 @@ import {
 	roleOf,
 	senderKeys,
 	timesIn,
-	VENDORS,
 	type Vendor,
 	vendorOf,
 } from "@sensocto/formats/messages";
@@ -30,7 +33,6 @@ import { DISCOVERY_TOPIC, type Entity, readDiscovery, withPlainStates } from "..
 import { isLineProtocol, readLineProtocol } from "../line-protocol.ts";
 import { parseValue } from "../parse-text.ts";
 import { readPayload } from "../read-payload.ts";
-import { DEVICE_TOPICS, type DeviceTopic, ESPHOME_STATE } from "./device-topics.ts";
 import { entityOf, feedsOwnSensor, type StateEntity } from "./entity-topics.ts";
 
 /** What an MQTT message says besides its readings. */
@@ -84,7 +86,7 @@ export function readPublication(
 	}
 	const entities = announced.on(topic);
 	const states = entities.filter(({ stateTopic }) => stateTopic === topic);
-	const plain = withPlainStates(value, states);
+	const plain = withPlainStates(value, translated(states, message));
 	const entity = isRecord(value) || Array.isArray(value) ? undefined : entityOf(topic, message, announced);
 	if (entity?.isEsphome && feedsOwnSensor(entity, plain, message, announced))
 		return readEntity(entity, plain, message, entities);
@@ -100,6 +102,27 @@ export function readPublication(
 	throw new SensoctoError("unread_topic", { topic });
 }
 
+/** Returns whether a sensor's recipe says how one of these payloads of a field is stored. */
+function namesState(
+	message: Readings,
+	sensorId: string,
+	field: string,
+	payloads: readonly string[],
+): boolean {
+	const { states = {} } = message.setupOf(sensorId).recipe.columns?.[field] ?? {};
+	return Object.keys(states).some((state) =>
+		payloads.some((each) => each.toLowerCase() === state.toLowerCase()),
+	);
+}
+
+/** Returns the binary sensors whose payloads become plain states. The states of a recipe take precedence. */
+const translated = (states: readonly Entity[], message: Readings): Entity[] =>
+	states.filter(({ binary, feeds, keys, sensorId, signal }) => {
+		if (binary === undefined) return false;
+		const fields = [signal.name, keys?.join("_") ?? ""];
+		return !fields.some((field) => namesState(message, feeds ?? sensorId, field, [binary.on, binary.off]));
+	});
+
 function readOwn(sensorId: string, name: string | undefined, text: string, message: Readings): Publication {
 	if (name === OWN_TOPICS.join) {
 		const params = parseValue(text);
@@ -108,7 +131,10 @@ function readOwn(sensorId: string, name: string | undefined, text: string, messa
 		return { introduction: { sensorId, params: isRecord(params) ? params : {} } };
 	}
 	const isStatus = /^(?:status|online|availability|lwt)$/i.test(name ?? "") && /o(?:n|ff)line/i.test(text);
-	const isOnline = isStatus ? readStatus(parseValue(text)) : undefined;
+	const isOnline =
+		isStatus && !namesState(message, sensorId, name!, ["online", "offline"])
+			? readStatus(parseValue(text))
+			: undefined;
 	if (isOnline !== undefined) return { status: { isOnline, sensorIds: [sensorId] } };
 	if (name === undefined) readPayload(text, message, { sensorId });
 	else new JsonReader(message, { sensorId }).value(name, parseValue(text));
@@ -120,7 +146,8 @@ function announce(topic: string, config: JsonRecord, message: Readings, announce
 	const isNew = announced.set(topic, entities);
 	for (const [stateTopic, states] of Map.groupBy(entities, (each) => each.stateTopic)) {
 		const text = isNew ? announced.held(stateTopic) : undefined;
-		if (text !== undefined) readAnnounced(states, withPlainStates(parseValue(text), states), message);
+		if (text !== undefined)
+			readAnnounced(states, withPlainStates(parseValue(text), translated(states, message)), message);
 		const { sensor, signal: name } = ESPHOME_STATE.exec(stateTopic)?.groups ?? {};
 		if (name === undefined) continue;
 		const entity = entityOf(stateTopic, message, announced);
@@ -147,7 +174,7 @@ function readEntity(
 ): Publication {
 	const sensor = message.device(base, path);
 	sensor.keepsTexts = true;
-	const vendor = withAnnounced({ vendor: VENDORS.esphome }, entities, name);
+	const vendor = withAnnounced({ vendor: ENTITY_STATE }, entities, name);
 	new JsonReader(message, { sensorId: sensor.id, vendor }).value(name, value);
 	return {};
 }

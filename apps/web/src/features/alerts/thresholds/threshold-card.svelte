@@ -2,6 +2,7 @@
 import Pencil from "@lucide/svelte/icons/pencil";
 import { isOutOfReach } from "@sensocto/protocol";
 import { Attempt } from "../../../api/attempt.svelte.ts";
+import { sensorApi } from "../../../api/sensor-api.ts";
 import { type Threshold, thresholdApi } from "../../../api/threshold-api.ts";
 import { directory } from "../../../stores/directory.svelte.ts";
 import { sensorHref } from "../../../stores/navigation/route-match.ts";
@@ -11,6 +12,7 @@ import { dateTimeText } from "../../../text/date-text.ts";
 import { word } from "../../../text/word.ts";
 import DialogButton from "../../../ui/dialog-button.svelte";
 import SettingsCard from "../../../ui/settings-card.svelte";
+import SuccessorNotes from "../../recipes/successor-notes.svelte";
 import { AlarmSound } from "./alarm-sound.svelte.ts";
 import { alarmText, conditionsText, lastValueText, reasonText, signalOf } from "./alarm-text.ts";
 import LimitConversion from "./limit-conversion.svelte";
@@ -79,6 +81,13 @@ function deliveryText(delivery: Threshold["deliveries"]["mail"]): string {
 			· <b>Muted until {dateTimeText(muted_until!)}</b>
 		{/if}
 	</p>
+	{#if sensor && status.reason}
+		<SuccessorNotes
+			{sensor}
+			attributeId={threshold.attribute_id}
+			mayRead={async () => (await sensorApi.access(threshold.sensor_id)).may_change}
+		/>
+	{/if}
 	<LimitConversion {threshold} {sensor} {reload} />
 	{#if alarm?.ended_at}
 		<p><span>Last alarm</span> ({dateTimeText(alarm.at)}): {alarmText(threshold, sensor)}</p>
