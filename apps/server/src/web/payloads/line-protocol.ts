@@ -49,8 +49,6 @@ export function readLineProtocol(
 ): void {
 	if (content.length > PAYLOAD_LIMITS.records) checkLines(content.toString());
 	const bytes = typeof content === "string" ? Buffer.from(content) : content;
-	// Invalid bytes have become lone surrogates, which UTF-8 cannot encode.
-	const exactLines = typeof content === "string" && !content.isWellFormed() ? content.split("\n") : undefined;
 	const flattener = new Flattener(message);
 	const unitMs = precision && PRECISIONS[precision];
 	const timeOf = (timestamp: number | undefined): number | undefined =>
@@ -67,14 +65,14 @@ export function readLineProtocol(
 		cost += added || end + 1 - start;
 		if (cost > budget) throw new OverBudget();
 		if (added > 0) continue;
-		const line = (exactLines?.[index] ?? bytes.toString("utf8", start, end)).trim();
+		const line = bytes.toString("utf8", start, end).trim();
 		if (line === "" || line.startsWith("#")) continue;
 		let point = parseLine(line);
 		if (point === undefined && end >= searched && line.includes('="')) {
 			searched = endOfTexts(bytes, bytes.indexOf('="', start));
 			cost += searched - end;
 			const lines = bytes.toString("utf8", start, searched).split("\n");
-			point = parseLine((exactLines?.slice(index, index + lines.length) ?? lines).join("\n").trim());
+			point = parseLine(lines.join("\n").trim());
 			if (point !== undefined) {
 				end = searched;
 				index += lines.length - 1;
