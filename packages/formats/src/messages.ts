@@ -1,7 +1,6 @@
 // The reader of device messages. It has its own entry point, so that browsers load it only for a file that needs it.
 
 export { addEntityLine, isEntityLine } from "./message/entity-lines.ts";
-export { hasField, isNumeric, numberIn } from "./message/field-values.ts";
 export { Flattener } from "./message/flatten.ts";
 export { addFields, addPoint, MAX_LINE, type Point, parseLine } from "./message/line-protocol.ts";
 export { checkLines, PAYLOAD_LIMITS, tooLarge, unreadable } from "./message/payload-limits.ts";
@@ -32,5 +31,6 @@ export { HIDDEN, shownText, withoutSecrets } from "./recipe/credentials.ts";
 export { DEVICE_TOPICS, FAMILIES } from "./recipe/families/all-families.ts";
 export { ENTITY_STATE, ESPHOME_STATE } from "./recipe/families/esphome.ts";
 export type { DeviceTopic } from "./recipe/families/family.ts";
+export { hasField, isNumeric, numberIn } from "./recipe/field-values.ts";
 export { isQuantity, unitInName } from "./recipe/name-units.ts";
 export { DATE_NAMES, isSecret, LABEL_NAMES, roleOf, SIGNAL_NAMES, TIME_NAMES } from "./recipe/names.ts";

@@ -1,7 +1,7 @@
 import { guessSignalType, phrase } from "@sensocto/protocol";
+import { typicalInterval } from "../recipe/beat-signals.ts";
 import { BEAT_NAME } from "../recipe/names.ts";
 import { isWaveform } from "../recipe/suggest-column.ts";
-import { typicalInterval } from "../recording/beat-signals.ts";
 import { BLOCK_SAMPLES } from "../recording/block-builder.ts";
 import type { Reading, SampleBlock, Signal } from "../recording/recording.ts";
 import { waveformOfFile } from "./signal-types.ts";

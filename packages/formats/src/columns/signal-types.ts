@@ -7,6 +7,7 @@ import {
 	relateUnits,
 	unitSymbol,
 } from "@sensocto/protocol";
+import { isBeatInterval, typicalInterval } from "../recipe/beat-signals.ts";
 import { splitName } from "../recipe/name-units.ts";
 import { BEAT_NAME } from "../recipe/names.ts";
 import {
@@ -17,7 +18,6 @@ import {
 	suggestColumn,
 } from "../recipe/suggest-column.ts";
 import { baseName } from "../recording/base-name.ts";
-import { isBeatInterval, typicalInterval } from "../recording/beat-signals.ts";
 import type { Reading, SampleBlock, Signal } from "../recording/recording.ts";
 import { measuredRateHz } from "../time/measured-rate.ts";
 

@@ -1,4 +1,4 @@
-import { RR } from "../recording/beat-signals.ts";
+import { RR } from "../recipe/beat-signals.ts";
 import { BlockBuilder } from "../recording/block-builder.ts";
 import type { SampleBlock } from "../recording/recording.ts";
 import type { FitValues } from "./fit-fields.ts";

@@ -1,5 +1,5 @@
 import { phrase } from "@sensocto/protocol";
-import { RR } from "../recording/beat-signals.ts";
+import { RR } from "../recipe/beat-signals.ts";
 import { BlockBuilder, lastBlocks } from "../recording/block-builder.ts";
 import type { FileSource, Reading, SampleBlock, Signal } from "../recording/recording.ts";
 import { SkippedValues } from "../recording/skipped-values.ts";

@@ -10,12 +10,12 @@ import {
 	toMicroseconds,
 	unitByValue,
 } from "@sensocto/protocol";
-import { numberIn } from "../message/field-values.ts";
 import { Flattener } from "../message/flatten.ts";
 import { addPoint, isPointLine, type Point, parseLine } from "../message/line-protocol.ts";
 import { PAYLOAD_LIMITS } from "../message/payload-limits.ts";
 import { Readings } from "../message/readings.ts";
 import { ABSOLUTE_S, readSenml } from "../message/senml.ts";
+import { numberIn } from "../recipe/field-values.ts";
 import { PERSONAL_LABEL } from "../recipe/names.ts";
 import { areIncompatible, inUnit } from "../recipe/other-units.ts";
 import { BlockBuilder, lastBlocks } from "../recording/block-builder.ts";

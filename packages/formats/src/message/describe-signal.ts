@@ -10,11 +10,11 @@ import {
 import { vendorColumn } from "../recipe/apply-vendor.ts";
 import { cached } from "../recipe/cached.ts";
 import type { VendorColumn } from "../recipe/families/family.ts";
+import { numberIn } from "../recipe/field-values.ts";
 import { endsWithDivisor, unitInName } from "../recipe/name-units.ts";
 import { typeNamed } from "../recipe/names.ts";
 import { unitAmong } from "../recipe/stated-units.ts";
 import { contradicts, isTemperature, suggestColumn } from "../recipe/suggest-column.ts";
-import { numberIn } from "./field-values.ts";
 import type { Scope } from "./flatten.ts";
 import type { Signal } from "./readings.ts";
 import { idOf } from "./signal-names.ts";

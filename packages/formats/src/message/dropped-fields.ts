@@ -1,9 +1,10 @@
 import { type JsonRecord, MINUTE_MS, type Phrase, phrase } from "@sensocto/protocol";
 import { isStatusName, isTimeText, isZoneLabel, isZoneText } from "../recipe/text-kinds.ts";
+import { isLocal } from "../time/date-cells.ts";
 import type { Scope } from "./flatten.ts";
 import type { SensorReadings } from "./readings.ts";
 import { mayName } from "./record-labels.ts";
-import { isLocal, readDate } from "./record-time.ts";
+import { readDate } from "./record-time.ts";
 
 /** Number of characters of a value that a warning quotes. */
 const QUOTED = 40;

@@ -1,7 +1,7 @@
 import { isRecord } from "@sensocto/protocol";
 import { applyColumn, type ColumnReader } from "../recipe/apply-column.ts";
+import { isNumeric } from "../recipe/field-values.ts";
 import type { RecipeColumn } from "../recipe/recipe.ts";
-import { isNumeric } from "./field-values.ts";
 import type { Signal } from "./readings.ts";
 
 /** The members of an object that a column's factor and codes apply to. */

@@ -17,13 +17,13 @@ import {
 import type { Vendor } from "../recipe/apply-vendor.ts";
 import { isSkipped, isUnlisted } from "../recipe/apply-vendor.ts";
 import { withoutSecrets } from "../recipe/credentials.ts";
+import { hasField, isNumeric } from "../recipe/field-values.ts";
 import { isUnitText } from "../recipe/name-units.ts";
 import { isSecret, type Role, roleOf, typeNamed } from "../recipe/names.ts";
 import { inUnit } from "../recipe/other-units.ts";
 import { isMeasuredIn, type StatedUnit, unitAmong, unitsIn } from "../recipe/stated-units.ts";
 import { describeSignal, impliedUnit, isDigits, namesIntervals } from "./describe-signal.ts";
 import { reportDropped, reportHidden, reportOtherTimes } from "./dropped-fields.ts";
-import { hasField, isNumeric } from "./field-values.ts";
 import { isOffGlobe, withStatedUnits } from "./position-values.ts";
 import { type NamedQuantity, namedQuantity, withPlainName, withPlainValue } from "./quantity-names.ts";
 import type { Readings, SensorReadings, Signal } from "./readings.ts";

@@ -1,7 +1,8 @@
 import { isUnit, type JsonRecord } from "@sensocto/protocol";
+import { MAX_DEGREES } from "../recipe/coordinates.ts";
+import { isNumeric, numberIn } from "../recipe/field-values.ts";
 import { roleOf } from "../recipe/names.ts";
 import { type StatedUnit, unitAmong, unitsIn } from "../recipe/stated-units.ts";
-import { isNumeric, numberIn } from "./field-values.ts";
 
 /** The members of a position that are not coordinates, each with the word for its quantity. */
 const MEASURES: readonly (readonly [keys: RegExp, quantity: string])[] = [
@@ -9,9 +10,6 @@ const MEASURES: readonly (readonly [keys: RegExp, quantity: string])[] = [
 	[/^accuracy$/, "distance"],
 	[/^speed$/, "speed"],
 ];
-
-/** The largest magnitude of each coordinate in degrees. Some devices count longitudes from 0 to 360. */
-export const MAX_DEGREES = { latitude: 90, longitude: 360 } as const;
 
 /** Returns whether the coordinates of a position are out of range, as they are in units of 10⁻⁷ degrees. */
 export function isOffGlobe(position: object): boolean {

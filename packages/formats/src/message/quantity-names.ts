@@ -1,7 +1,7 @@
 import { isRecord, type JsonRecord } from "@sensocto/protocol";
+import { isNumeric } from "../recipe/field-values.ts";
 import { isQuantity } from "../recipe/name-units.ts";
 import { DATE_NAMES, isTimeName, plainName, roleOf, SIGNAL_NAMES } from "../recipe/names.ts";
-import { isNumeric } from "./field-values.ts";
 import { isId, isName } from "./record-labels.ts";
 
 /** Names that only say that a field is the record's value. */

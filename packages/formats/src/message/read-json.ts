@@ -1,10 +1,10 @@
 import { isRecord, type JsonPath, type JsonRecord, valueAt } from "@sensocto/protocol";
 import { recipeSchema } from "@sensocto/protocol/schemas";
 import { type AppliedRow, apply, choosesRows } from "../recipe/apply.ts";
-import { columnOf } from "../recipe/apply-column.ts";
 import { type Vendor, vendorOf } from "../recipe/apply-vendor.ts";
 import { isSecret, roleOf } from "../recipe/names.ts";
 import type { Recipe } from "../recipe/recipe.ts";
+import { columnOf } from "../recording/recipe-fields.ts";
 import { findVaryingTime } from "../table/record-times.ts";
 import { Flattener, type Scope } from "./flatten.ts";
 import { checkRows, unreadable } from "./payload-limits.ts";

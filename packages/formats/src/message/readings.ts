@@ -11,9 +11,10 @@ import {
 	type SensoctoError,
 	STRUCTURED,
 } from "@sensocto/protocol";
-import { columnOf, hasTextCodes } from "../recipe/apply-column.ts";
+import { hasTextCodes } from "../recipe/apply-column.ts";
 import { typeNamed } from "../recipe/names.ts";
 import type { RecipeColumn } from "../recipe/recipe.ts";
+import { columnOf } from "../recording/recipe-fields.ts";
 import type { FieldColumn } from "./field-column.ts";
 import { PAYLOAD_LIMITS, tooLarge } from "./payload-limits.ts";
 import { isStorable, SensorColumns } from "./sensor-columns.ts";

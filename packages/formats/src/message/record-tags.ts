@@ -1,8 +1,8 @@
 import { isMissing, type JsonRecord, readNumberText } from "@sensocto/protocol";
 import { cached } from "../recipe/cached.ts";
+import { numberIn } from "../recipe/field-values.ts";
 import { isSecret, LABEL_NAMES, plainName, roleOf } from "../recipe/names.ts";
 import { isStatusName } from "../recipe/text-kinds.ts";
-import { numberIn } from "./field-values.ts";
 import { CHOSEN_NAME, hasPlainValue, isName } from "./record-labels.ts";
 
 // A tag is a field that says where a record was measured, such as its room or its register. Records that differ in a tag

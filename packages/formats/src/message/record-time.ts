@@ -9,11 +9,11 @@ import {
 } from "@sensocto/protocol";
 import { cached } from "../recipe/cached.ts";
 import { DATE_NAMES, EVENT_TIME, LATER_DATE_NAMES, plainName, TIME_NAMES } from "../recipe/names.ts";
+import { isLocal } from "../time/date-cells.ts";
 import { readTime } from "../time/read-time.ts";
 
 const DAY = /^\d{4}-\d\d-\d\d$/;
 const TIME_OF_DAY = /^\d\d:\d\d/;
-const WITHOUT_ZONE = /^\d{4}[-/]\d\d[-/]\d\d[T ][\d:.]+$/;
 const NAMES = [...TIME_NAMES, ...DATE_NAMES, ...LATER_DATE_NAMES];
 const rankOf = cached((key) => {
 	const rank = NAMES.indexOf(plainName(key));
@@ -43,10 +43,6 @@ export function readDate(value: unknown, arrived: number): number | undefined {
 		? time * 1_000
 		: undefined;
 }
-
-/** Whether a value is a date and time without a zone. */
-export const isLocal = (value: unknown): value is string =>
-	typeof value === "string" && WITHOUT_ZONE.test(value);
 
 /** Like {@link readDate}, but returns a timestamp for the channel, or the text of a date without a zone. */
 export const readDateOrLocal = (value: unknown, arrived: number) => orLocal(readDate(value, arrived), value);

@@ -1,8 +1,8 @@
 import { LIMITS, OTHER_NUMBER, STRUCTURED, unitByValue, unitSymbol } from "@sensocto/protocol";
+import { isNumeric, numberIn } from "../recipe/field-values.ts";
 import { unitInName } from "../recipe/name-units.ts";
 import type { RecipeColumn } from "../recipe/recipe.ts";
 import { FieldColumn } from "./field-column.ts";
-import { isNumeric, numberIn } from "./field-values.ts";
 import type { KnownAttribute, SensorEvent, Signal } from "./readings.ts";
 
 /** Whether a name can be part of a stored recipe. */

@@ -1,7 +1,7 @@
 import { LIMITS, readAttributeName } from "@sensocto/protocol";
-import { columnOf } from "../recipe/apply-column.ts";
 import { cached } from "../recipe/cached.ts";
 import { roleOf } from "../recipe/names.ts";
+import { columnOf } from "../recording/recipe-fields.ts";
 import { PAYLOAD_LIMITS, tooLarge } from "./payload-limits.ts";
 import type { SensorReadings, Signal } from "./readings.ts";
 

@@ -1,6 +1,6 @@
 import { LIMITS } from "@sensocto/protocol";
-import { columnOf } from "../recipe/apply-column.ts";
 import { roleOf } from "../recipe/names.ts";
+import { columnOf } from "../recording/recipe-fields.ts";
 import type { Scope } from "./flatten.ts";
 import type { Readings } from "./readings.ts";
 import { idOf, join } from "./signal-names.ts";

@@ -10,11 +10,12 @@ import {
 	TIME_NAMES,
 } from "../recipe/names.ts";
 import type { Recipe } from "../recipe/recipe.ts";
-import { fieldsOf, KEY_FIELD } from "../recipe/row-fields.ts";
+import { fieldsOf } from "../recipe/row-fields.ts";
 import { containersOf } from "../recipe/select-rows.ts";
+import { unitInTitle } from "../recipe/time-cells.ts";
+import { KEY_FIELD } from "../recording/recipe-fields.ts";
 import { MIN_KEYED_ROWS } from "../table/json-table.ts";
 import { findRecordTimes } from "../table/record-times.ts";
-import { unitInTitle } from "../time/time-cells.ts";
 import { isId, labelKeys } from "./record-labels.ts";
 
 /** The first message of a sensor. */

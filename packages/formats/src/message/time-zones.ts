@@ -1,9 +1,10 @@
 import { BoundedMap, HOUR_MS, phrase, phraseText } from "@sensocto/protocol";
+import { isLocal } from "../time/date-cells.ts";
 import { LocalClock } from "../time/local-clock.ts";
 import { inRepeatedHour } from "../time/repeated-hour.ts";
 import { zoneInField } from "../time/stated-zone.ts";
 import type { Readings, SensorReadings } from "./readings.ts";
-import { isLocal, readDate } from "./record-time.ts";
+import { readDate } from "./record-time.ts";
 
 const MAX_DEVICES = 50_000;
 

@@ -3,7 +3,7 @@ import { applyColumns } from "../columns/apply-columns.ts";
 import { withoutCodes } from "../columns/missing-codes.ts";
 import { unpacked } from "../columns/sample-packets.ts";
 import { SignalSuggestions } from "../columns/signal-types.ts";
-import { BeatSignals } from "../recording/beat-signals.ts";
+import { BeatSignals } from "../recipe/beat-signals.ts";
 import type { Reading, SampleBlock, Signal } from "../recording/recording.ts";
 import { needsTable } from "../table/table-recipe.ts";
 

@@ -1,5 +1,5 @@
 import { readNumberText, scaled } from "@sensocto/protocol";
-import type { Recipe, RecipeColumn, Source } from "./recipe.ts";
+import type { RecipeColumn, Source } from "./recipe.ts";
 
 /** A text with exactly one number, such as `about 72 beats`. */
 const ONE_NUMBER = /^\D*?(-?(?:\d+(?:[.,]\d+)?|(?<!\p{L})\.\d+))\D*$/u;
@@ -12,11 +12,6 @@ export interface ColumnReader {
 	number(value: number): number;
 	/** Converts any value, or each element of a list. Null means missing. Other text is returned unchanged. */
 	value(value: unknown): unknown;
-}
-
-/** Returns a recipe's column for a field, which may have any name, such as `constructor`. */
-export function columnOf({ columns }: Pick<Recipe, "columns">, field: string): RecipeColumn | undefined {
-	return columns !== undefined && Object.hasOwn(columns, field) ? columns[field] : undefined;
 }
 
 /** Returns whether a recipe gives a meaning to texts among a column's numbers. */

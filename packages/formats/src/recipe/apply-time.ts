@@ -1,9 +1,9 @@
 import { YEAR_FIRST, YEAR_LAST } from "../time/date-cells.ts";
 import { stampReader } from "../time/read-stamps.ts";
 import { inRepeatedHour, type MessageTiming } from "../time/repeated-hour.ts";
-import { chosenTimeCells } from "../time/time-cells.ts";
 import type { TimeField, TimeNotation } from "../time/timing.ts";
 import type { Recipe } from "./recipe.ts";
+import { chosenTimeCells } from "./time-cells.ts";
 
 /** Number of different zones in one message. Each needs a formatter, which is slow to create. */
 const MAX_ZONES = 16;

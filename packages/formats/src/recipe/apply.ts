@@ -7,20 +7,12 @@ import {
 	parseSelector,
 	phrase,
 } from "@sensocto/protocol";
+import { KEY_FIELD, nameOfRows, splitFields } from "../recording/recipe-fields.ts";
 import type { MessageTiming } from "../time/repeated-hour.ts";
 import { applyTime } from "./apply-time.ts";
 import type { Recipe } from "./recipe.ts";
-import {
-	asRecord,
-	fieldsOf,
-	type IsSecret,
-	KEY_FIELD,
-	passes,
-	type RowField,
-	roleFields,
-	splitFields,
-} from "./row-fields.ts";
-import { type Location, nameOfRows, type SelectedRow, selectRows } from "./select-rows.ts";
+import { asRecord, fieldsOf, type IsSecret, passes, type RowField, roleFields } from "./row-fields.ts";
+import { type Location, type SelectedRow, selectRows } from "./select-rows.ts";
 import { splitText } from "./split-text.ts";
 
 /** The circumstances of a message. */

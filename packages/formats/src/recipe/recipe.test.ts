@@ -1,7 +1,8 @@
 import { DAY_MS } from "@sensocto/protocol";
 import { recipeSchema } from "@sensocto/protocol/schemas";
 import { expect, test } from "vitest";
-import { applyColumn, columnOf } from "./apply-column.ts";
+import { columnOf } from "../recording/recipe-fields.ts";
+import { applyColumn } from "./apply-column.ts";
 import { type CheckedSignal, check } from "./check.ts";
 
 const NOW = 1_800_000_000_000;

@@ -1,9 +1,5 @@
-import { isRecord, type JsonRecord, LIMITS, parseSelector } from "@sensocto/protocol";
+import { isRecord, type JsonRecord, LIMITS } from "@sensocto/protocol";
 import type { Recipe } from "./recipe.ts";
-import { nameOfRows } from "./select-rows.ts";
-
-/** The field that contains the key or index under which a row was found. */
-export const KEY_FIELD = "#key";
 
 /** A value in a row, with the object that contains it. */
 export interface RowField {
@@ -37,10 +33,6 @@ export function asRecord(value: unknown, name: string): JsonRecord {
 	return Object.fromEntries(value.map((each, at) => [`${name}_${at + 1}`, each]));
 }
 
-/** Returns the fields that a recipe splits. */
-export const splitFields = (rows: Recipe["rows"]): string[] =>
-	typeof rows?.split === "string" ? [rows.split] : (rows?.split ?? []);
-
 /** A meaning that a recipe can give to a field, besides the time and the values to split. */
 export type FieldRole = "filter" | "zone" | "start" | "sensor" | "name" | "value" | "unit";
 
@@ -62,11 +54,3 @@ export const namedFields = (recipe: Recipe): string[] =>
 /** Returns whether the text of a row's filter field passes the filter. */
 export const passes = ({ equals }: { readonly equals: string }, text: string | undefined): boolean =>
 	text === equals || text?.trim() === equals;
-
-/** Returns the name that the column of a file has as a field of a message. A recipe for a file can use either name. */
-export function nameInMessage(column: string, rows: Recipe["rows"]): string {
-	const selector = parseSelector(rows?.path ?? "");
-	if (selector !== undefined && column === "key") return KEY_FIELD;
-	const named = selector ? column.replace(/^(?:value$|column(?= \d+$))/, () => nameOfRows(selector)) : column;
-	return named.replaceAll(" ", "_");
-}

@@ -32,10 +32,6 @@ export function* selectRows(value: unknown, selector: Selector, outer?: Location
 	}
 }
 
-/** Returns the name of the values in rows that are not objects: the last key of their path. */
-export const nameOfRows = (selector: Selector): string =>
-	selector.findLast((step) => typeof step === "string") ?? "value";
-
 /** An object or list in a document. */
 export interface Container {
 	readonly path: string;

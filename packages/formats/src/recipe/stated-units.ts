@@ -1,6 +1,6 @@
 import { convertUnit, isRecord, isUnitAfterNumber, type JsonRecord } from "@sensocto/protocol";
-import { numberIn } from "../message/field-values.ts";
 import { cached } from "./cached.ts";
+import { numberIn } from "./field-values.ts";
 import { QUANTITIES } from "./name-units.ts";
 import { plainName, roleOf, TIME_NAMES, typeNamed } from "./names.ts";
 

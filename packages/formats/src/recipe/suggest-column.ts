@@ -1,5 +1,5 @@
 import { findAttributeType, guessSignalType, isShortElectrode, OTHER_NUMBER } from "@sensocto/protocol";
-import { typicalInterval } from "../recording/beat-signals.ts";
+import { typicalInterval } from "./beat-signals.ts";
 import { listedWithUnit, splitName } from "./name-units.ts";
 import { BEAT_NAME, typeNamed } from "./names.ts";
 import type { RecipeColumn, Source } from "./recipe.ts";

@@ -1,4 +1,4 @@
-import type { Recipe } from "../recipe/recipe.ts";
+import type { Recipe } from "@sensocto/protocol/schemas";
 import type { ReadOptions } from "./recording.ts";
 
 /** A recipe's sign for each value of the option `decimal`. */

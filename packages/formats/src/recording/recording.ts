@@ -10,10 +10,9 @@ import {
 	phraseText,
 	readAttributeName,
 } from "@sensocto/protocol";
-import { columnOf } from "../recipe/apply-column.ts";
-import type { Recipe, RecipeColumn } from "../recipe/recipe.ts";
-import { nameInMessage, splitFields } from "../recipe/row-fields.ts";
+import type { Recipe, RecipeColumn } from "@sensocto/protocol/schemas";
 import { optionsOfRecipe, recipeOfOptions } from "./import-options.ts";
+import { columnOf, nameInMessage, splitFields } from "./recipe-fields.ts";
 
 /** A file to be read: on disk, in a browser or in memory. */
 export interface FileSource {

@@ -1,7 +1,7 @@
 import { phrase } from "@sensocto/protocol";
 import { waveformOfFile } from "../columns/signal-types.ts";
+import { isBeatInterval, RR, typicalInterval } from "../recipe/beat-signals.ts";
 import { BEAT_NAME } from "../recipe/names.ts";
-import { isBeatInterval, RR, typicalInterval } from "../recording/beat-signals.ts";
 import { BlockBuilder, lastBlocks } from "../recording/block-builder.ts";
 import type { FileSource, Reading, SampleBlock } from "../recording/recording.ts";
 import { SkippedValues } from "../recording/skipped-values.ts";

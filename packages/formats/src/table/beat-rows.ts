@@ -1,9 +1,9 @@
+import { isBeatInterval, typicalInterval } from "../recipe/beat-signals.ts";
+import { filterIfMajority } from "../recipe/majority.ts";
 import { BEAT_NAME } from "../recipe/names.ts";
-import { isBeatInterval, typicalInterval } from "../recording/beat-signals.ts";
+import { stepsOf } from "../recipe/time-cells.ts";
 import { stampReader } from "../time/read-stamps.ts";
-import { stepsOf } from "../time/time-cells.ts";
 import type { Stamps } from "../time/timing.ts";
-import { filterIfMajority } from "./cells.ts";
 import type { TableSample, ValueColumn } from "./table-layout.ts";
 import { findTimeColumn, type TimeColumn } from "./time-column.ts";
 

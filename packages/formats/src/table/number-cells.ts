@@ -1,10 +1,10 @@
 import { phrase } from "@sensocto/protocol";
 import { isMoreContinuous } from "../recipe/continuity.ts";
+import { filterIfMajority } from "../recipe/majority.ts";
 import { readNumberCell } from "../recipe/name-units.ts";
 import type { Reading, ReadOptions } from "../recording/recording.ts";
 import { needsOption } from "../recording/unreadable.ts";
 import type { ReadNumber } from "../time/timing.ts";
-import { filterIfMajority } from "./cells.ts";
 
 type Decimal = NonNullable<ReadOptions["decimal"]>;
 

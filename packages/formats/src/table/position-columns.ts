@@ -1,12 +1,12 @@
 import { convertUnit, isUnit, phrase } from "@sensocto/protocol";
-import { MAX_DEGREES } from "../message/position-values.ts";
 import { applyColumn } from "../recipe/apply-column.ts";
+import { MAX_DEGREES } from "../recipe/coordinates.ts";
+import { filterIfMajority } from "../recipe/majority.ts";
 import { unitInCell } from "../recipe/name-units.ts";
 import { POSITION_COLUMNS } from "../recipe/names.ts";
 import { areIncompatible, inUnit } from "../recipe/other-units.ts";
 import type { Reading } from "../recording/recording.ts";
 import type { ReadNumber } from "../time/timing.ts";
-import { filterIfMajority } from "./cells.ts";
 import type { ValueColumn } from "./table-layout.ts";
 
 /** A column that is a field of a position. */

@@ -1,5 +1,6 @@
-import { namedFields, nameInMessage, splitFields } from "../recipe/row-fields.ts";
+import { namedFields } from "../recipe/row-fields.ts";
 import { splitText } from "../recipe/split-text.ts";
+import { nameInMessage, splitFields } from "../recording/recipe-fields.ts";
 import type { Reading } from "../recording/recording.ts";
 import type { TableRows } from "./suggest-rows.ts";
 import type { SplitColumn } from "./table-layout.ts";

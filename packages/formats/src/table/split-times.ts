@@ -1,9 +1,9 @@
+import { filterIfMajority } from "../recipe/majority.ts";
 import { PERSONAL_LABEL, TIME_COMPONENTS, TIME_NAME } from "../recipe/names.ts";
 import { CLOCK } from "../time/date-cells.ts";
 import { standardTime } from "../time/date-spellings.ts";
 import { textReader } from "../time/read-stamps.ts";
 import type { TimePart } from "../time/timing.ts";
-import { filterIfMajority } from "./cells.ts";
 import type { TableSample } from "./table-layout.ts";
 
 const DATE_ONLY = /^(?:\d{4}[-/.]\d\d?[-/.]\d\d?|\d{1,2}[./-]\d{1,2}[./-]\d{2,4}|20\d{6})$/;

@@ -1,13 +1,14 @@
 import { phrase } from "@sensocto/protocol";
+import { filterIfMajority } from "../recipe/majority.ts";
 import { TIME_NAME } from "../recipe/names.ts";
 import type { Recipe } from "../recipe/recipe.ts";
-import { namedFields, splitFields } from "../recipe/row-fields.ts";
+import { namedFields } from "../recipe/row-fields.ts";
+import { splitFields } from "../recording/recipe-fields.ts";
 import type { Reading } from "../recording/recording.ts";
 import { unreadable } from "../recording/unreadable.ts";
 import {
 	cellsOf,
 	endsInQuotes,
-	filterIfMajority,
 	hasSummaryLabel,
 	isComment,
 	isValue,

@@ -1,6 +1,6 @@
 import { DAY_MS, MINUTE_MS, phrase } from "@sensocto/protocol";
+import { typicalBeat, typicalInterval } from "../recipe/beat-signals.ts";
 import { BEAT_NAME } from "../recipe/names.ts";
-import { typicalBeat, typicalInterval } from "../recording/beat-signals.ts";
 import { needsOption, unreadable } from "../recording/unreadable.ts";
 import { clockReader } from "../time/date-cells.ts";
 import { LocalClock } from "../time/local-clock.ts";

@@ -1,7 +1,8 @@
 import { phrase } from "@sensocto/protocol";
 import type { Recipe } from "../recipe/recipe.ts";
-import { nameInMessage, roleFields } from "../recipe/row-fields.ts";
+import { roleFields } from "../recipe/row-fields.ts";
 import { DECIMAL_SIGNS } from "../recording/import-options.ts";
+import { nameInMessage } from "../recording/recipe-fields.ts";
 import type { Reading } from "../recording/recording.ts";
 import { unreadable } from "../recording/unreadable.ts";
 import type { Stamps } from "../time/timing.ts";

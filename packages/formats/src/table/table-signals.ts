@@ -1,8 +1,8 @@
 import { isUnit, type JsonValue } from "@sensocto/protocol";
 import { hasTextCodes } from "../recipe/apply-column.ts";
+import { intervalWriter, RR } from "../recipe/beat-signals.ts";
 import { unitInCell } from "../recipe/name-units.ts";
 import { areIncompatible, inUnit } from "../recipe/other-units.ts";
-import { intervalWriter, RR } from "../recording/beat-signals.ts";
 import { BlockBuilder } from "../recording/block-builder.ts";
 import type { Device, Reading, Signal } from "../recording/recording.ts";
 import type { ReadNumber } from "../time/timing.ts";

@@ -1,9 +1,10 @@
 import { isUnit, phrase } from "@sensocto/protocol";
+import { filterIfMajority } from "../recipe/majority.ts";
 import { TIME_NAME } from "../recipe/names.ts";
 import type { FileSource, Reading } from "../recording/recording.ts";
 import { CHUNK_ROWS, linesOf, textFile, textOf } from "../recording/text-stream.ts";
 import { unreadable } from "../recording/unreadable.ts";
-import { filterIfMajority, isComment, rowText } from "./cells.ts";
+import { isComment, rowText } from "./cells.ts";
 import { columnName, MAX_COLUMNS } from "./json-table.ts";
 import type { KnownLayout } from "./table-layout.ts";
 

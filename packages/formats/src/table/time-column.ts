@@ -1,21 +1,21 @@
 import { DAY_MS, phrase } from "@sensocto/protocol";
 import { paceOf } from "../columns/signal-types.ts";
+import { typicalInterval } from "../recipe/beat-signals.ts";
+import { filterIfMajority } from "../recipe/majority.ts";
 import { BEAT_NAME, PERSONAL_LABEL, TIME_NAME } from "../recipe/names.ts";
-import { typicalInterval } from "../recording/beat-signals.ts";
-import { needsOption } from "../recording/unreadable.ts";
-import { CLOCK } from "../time/date-cells.ts";
-import { clockOf } from "../time/local-clock.ts";
-import { timeReader } from "../time/read-stamps.ts";
-import { statedZone, zoneInField } from "../time/stated-zone.ts";
 import {
 	chosenTimeCells,
 	stepsOf,
 	type TimeCells,
 	type TimeProblem,
 	timeCellsOf,
-} from "../time/time-cells.ts";
+} from "../recipe/time-cells.ts";
+import { needsOption } from "../recording/unreadable.ts";
+import { CLOCK } from "../time/date-cells.ts";
+import { clockOf } from "../time/local-clock.ts";
+import { timeReader } from "../time/read-stamps.ts";
+import { statedZone, zoneInField } from "../time/stated-zone.ts";
 import type { Stamps, TimeField } from "../time/timing.ts";
-import { filterIfMajority } from "./cells.ts";
 import { joinedSource, sourceOf, splitTimes, type TimeSource } from "./split-times.ts";
 import type { TableSample } from "./table-layout.ts";
 import { fieldName } from "./table-recipe.ts";

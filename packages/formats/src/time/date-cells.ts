@@ -122,3 +122,9 @@ function secondsMs(text: string, from: number, to: number): number {
 	const ms = (digits * 1_000) / divisor;
 	return to - from >= 2 && ms < 60_000 ? ms : Number.NaN;
 }
+
+const WITHOUT_ZONE = /^\d{4}[-/]\d\d[-/]\d\d[T ][\d:.]+$/;
+
+/** Whether a value is a date and time without a zone. */
+export const isLocal = (value: unknown): value is string =>
+	typeof value === "string" && WITHOUT_ZONE.test(value);

@@ -1,6 +1,6 @@
 import { phrase } from "@sensocto/protocol";
+import { intervalWriter, RR } from "../recipe/beat-signals.ts";
 import { annotationBuilder } from "../recording/annotations.ts";
-import { intervalWriter, RR } from "../recording/beat-signals.ts";
 import { BlockBuilder, lastBlocks } from "../recording/block-builder.ts";
 import { ByteStream, viewOf } from "../recording/byte-stream.ts";
 import type { FileSource, Reading, SampleBlock } from "../recording/recording.ts";

@@ -1,8 +1,8 @@
 import { convertUnit, OTHER_NUMBER, phrase } from "@sensocto/protocol";
-import { BEAT_NAME } from "../recipe/names.ts";
-import type { BlockBuilder } from "./block-builder.ts";
-import type { Reading, SampleBlock, Signal } from "./recording.ts";
-import { needsOption } from "./unreadable.ts";
+import type { BlockBuilder } from "../recording/block-builder.ts";
+import type { Reading, SampleBlock, Signal } from "../recording/recording.ts";
+import { needsOption } from "../recording/unreadable.ts";
+import { BEAT_NAME } from "./names.ts";
 
 /** Beat-to-beat intervals in ms. */
 export const RR: Signal = { name: "RR", type: "rr", unit: "ms", rateHz: null };

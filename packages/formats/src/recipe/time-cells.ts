@@ -1,11 +1,11 @@
-import { isMoreContinuous } from "../recipe/continuity.ts";
-import { TIME_NAME } from "../recipe/names.ts";
 import type { ReadOptions, TimeUnit } from "../recording/recording.ts";
-import { filterIfMajority } from "../table/cells.ts";
-import { CLOCK, YEAR_FIRST, YEAR_LAST } from "./date-cells.ts";
-import { standardTime, unixDigits } from "./date-spellings.ts";
-import { MIN_EPOCH_MS, timeReader, toMs, UNIT_NS } from "./read-stamps.ts";
-import type { TimeNotation } from "./timing.ts";
+import { CLOCK, YEAR_FIRST, YEAR_LAST } from "../time/date-cells.ts";
+import { standardTime, unixDigits } from "../time/date-spellings.ts";
+import { MIN_EPOCH_MS, timeReader, toMs, UNIT_NS } from "../time/read-stamps.ts";
+import type { TimeNotation } from "../time/timing.ts";
+import { isMoreContinuous } from "./continuity.ts";
+import { filterIfMajority } from "./majority.ts";
+import { TIME_NAME } from "./names.ts";
 
 /** The notation and properties of a time column. */
 export interface TimeCells extends TimeNotation {
