@@ -23,7 +23,7 @@ SILENCE_S = 70  # The server replies to every heartbeat, so this much silence me
 
 def reading():
     """Returns the current readings. Read your own sensor here; each key becomes a signal."""
-    return {"temperature": 20 + random.getrandbits(8) / 100}
+    return {"temperature": {"value": 20 + random.getrandbits(8) / 100, "unit": "degC"}}
 
 
 class Board:

@@ -26,7 +26,8 @@ bool paused = false;
 
 // Adds the current readings. Read your own sensor here; each key becomes a signal.
 void addReadings(JsonObject data) {
-  data["temperature"] = temperatureRead();
+  data["temperature"]["value"] = temperatureRead();
+  data["temperature"]["unit"] = "degC";
 }
 
 void sendMessage(const char *topic, const char *event, JsonDocument &message) {
