@@ -43,7 +43,7 @@ export class PeerConnections {
 	readonly #channel: Channel;
 	readonly #peers = new Map<string, Peer>();
 	readonly #unsubscribe: readonly (() => void)[];
-	#known: Introduction = { page: "", neighbours: [] };
+	#known: Introduction = { page: "", neighbours: [], stun: [] };
 
 	/** @param channel the document's channel; the caller joins it */
 	constructor(doc: RoomDoc, channel: Channel) {
