@@ -1,6 +1,6 @@
 /** A difference from the previous release that breaks no promise. */
 interface AcceptedDifference {
-	readonly kind: "corrected result" | "closed hole" | "new route" | "not in the manual";
+	readonly kind: "corrected result" | "closed hole" | "new route" | "removed form" | "not in the manual";
 	readonly reason: string;
 	/** Patterns for the lines of the comparison. Each must occur. */
 	readonly lines: readonly string[];
@@ -18,5 +18,25 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
 			"OpenAPI: routes .GET /api/search.responses.*.sensors: * → nothing",
 			"OpenAPI: routes .POST /api/sensors/{id}/removals/{removal}/undo: * → nothing",
 		],
+	},
+	{
+		kind: "removed form",
+		reason: "A recipe no longer names the release whose rules read it.",
+		lines: ['*.rules: "1.7" → nothing', "OpenAPI: routes *.rules.enum: * → nothing"],
+	},
+	{
+		kind: "corrected result",
+		reason: "A date that is days off is stored as it was sent, and its clock gets an offset.",
+		lines: [
+			"channel V2, days-ahead: *",
+			"channel V2, days-behind: *",
+			"OpenAPI: routes *.time_corrections.items.properties.reason.enum.clock_*: true → nothing",
+		],
+		occasionalLines: ['MQTT, *.clock_offset_ms: null → "0 min"'],
+	},
+	{
+		kind: "corrected result",
+		reason: "A device's own publication is a sample, also if it is retained and equal.",
+		lines: ['MQTT, retained: samples of retained [level].samples (-0 +0 of 4 lines): "" → "5 now"'],
 	},
 ];

@@ -45,7 +45,10 @@ function hasStatus(value: unknown): value is { status: number } {
 
 function isClose(before: unknown, after: unknown, tolerance: number): boolean {
 	if (typeof before !== "number" || typeof after !== "number") return false;
-	return Math.abs(before - after) <= tolerance * Math.max(1, Math.abs(before));
+	const scale = Math.max(1, Math.abs(before));
+	// Another order of the same arithmetic changes the last digits. The upper bound keeps timestamps exact.
+	const rounding = Math.min(1e-12 * scale, 1e-7);
+	return Math.abs(before - after) <= Math.max(tolerance * scale, rounding);
 }
 
 function compareLists(before: unknown[], after: unknown[], path: string, tolerance: number): string[] {

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import { keyOf, type StoredSignal } from "./household.ts";
 import type { Signals } from "./play-upgrade.ts";
 import { deviceOf, RUNS, type Story } from "./story.ts";
-import { hasReading, isMixed, isNew, isWrong } from "./truth.ts";
+import { hasReading, isMixed, isNew, isRescaled, isWrong } from "./truth.ts";
 
 /** A result of the current version that is wrong, or that a working device has lost by the upgrade. */
 export interface Fault {
@@ -35,9 +35,11 @@ export function findFaults(stories: readonly Story[], before: Signals, after: Si
 }
 
 /** Every value that the current version stores must be true. */
-function* wrongValues({ current, story }: Omit<Fault, keyof Finding>): Generator<Finding> {
-	for (const round of [...RUNS[1], ...RUNS[2]])
-		if (current !== undefined && isWrong(current, story, round)) yield { kind: "value", round };
+function* wrongValues({ current, earlier, story }: Omit<Fault, keyof Finding>): Generator<Finding> {
+	for (const round of [...RUNS[1], ...RUNS[2]]) {
+		if (current === undefined || !isWrong(current, story, round)) continue;
+		if (![earlier, current].every((each) => isRescaled(each, story, round))) yield { kind: "value", round };
+	}
 }
 
 /**
@@ -56,6 +58,7 @@ function* losses({ all, current, earlier, story }: Omit<Fault, keyof Finding>): 
 		const [wasFiring, isFiring] = [earlier, current].map((signal) => signal?.alarm.get(round) === "firing");
 		if (isKept && isNumber && wasFiring !== isFiring) yield { kind: "alarm", round };
 		if (isKept || (round >= RUNS[1][0] && isWrong(earlier, story, round))) continue;
+		if (round >= RUNS[1][0] && current !== undefined && hasReading(current, story, round)) continue;
 		const hasIt = (signal: StoredSignal): boolean =>
 			hasReading(earlier, story, round)
 				? hasReading(signal, story, round)

@@ -1,4 +1,4 @@
-import { convertUnit } from "@sensocto/protocol";
+import { convertUnit, isRecord } from "@sensocto/protocol";
 import { URL_WITH_TOKEN } from "./generate.ts";
 import type { StoredSignal } from "./household.ts";
 import { RUNS, type Step, type Story } from "./story.ts";
@@ -11,10 +11,17 @@ function isNear(a: unknown, b: unknown): boolean {
 	return typeof a === "number" && typeof b === "number" && Math.abs(a - b) <= 1e-6 * Math.abs(b) + 1e-10;
 }
 
+/** Returns a signal's values in a round. A battery's level, or a number with its unit, can be stored as an object. */
+function valuesIn(signal: StoredSignal, round: number): unknown[] {
+	return (signal.values.get(round) ?? []).map((each) =>
+		isRecord(each) ? (each.level ?? each.value ?? each) : each,
+	);
+}
+
 /** Whether a signal has the reading of a round: as it was sent, or converted from the unit that the device has stated. */
 export function hasReading(signal: StoredSignal, { steps }: Story, round: number): boolean {
 	const { statesUnit, unit, value } = steps[round]!;
-	const values = signal.values.get(round) ?? [];
+	const values = valuesIn(signal, round);
 	if (value === URL_WITH_TOKEN) return values.includes(value.replace(/=.*/, "=…"));
 	if (typeof value !== "number") return values.includes(value);
 	const isAsSent = !statesUnit || signal.unit === null || signal.unit === unit;
@@ -27,7 +34,7 @@ export function isWrong(signal: StoredSignal, story: Story, round: number): bool
 	if (signal.values.get(round)?.includes(URL_WITH_TOKEN)) return true;
 	if (typeof step.value !== "number" || hasReading(signal, story, round)) return false;
 	const isSent = (value: unknown) => otherNumbers(step).some((other) => isNear(value, other));
-	return (signal.values.get(round) ?? []).some((value) => typeof value === "number" && !isSent(value));
+	return valuesIn(signal, round).some((value) => typeof value === "number" && !isSent(value));
 }
 
 /** Returns the numbers of a step's other fields, such as a link quality. */
@@ -40,4 +47,13 @@ function otherNumbers({ messages, value }: Step): number[] {
 export function isMixed(signal: StoredSignal, story: Story): boolean {
 	const rounds = [...signal.values.keys()].filter((round) => hasReading(signal, story, round));
 	return new Set(rounds.map((round) => story.steps[round]!.isNeighbour)).size > 1;
+}
+
+/**
+ * Whether a signal from before the upgrade has a fraction as a percentage. Its stored samples do not show whether it relies on
+ * that, so an upgrade may continue it.
+ */
+export function isRescaled(signal: StoredSignal | undefined, { steps }: Story, round: number): boolean {
+	if (signal === undefined || isNew(signal)) return false;
+	return valuesIn(signal, round).some((value) => isNear(value, 100 * Number(steps[round]!.value)));
 }
