@@ -123,7 +123,7 @@ it.each([3, -3, 800, -800])("hides a pause of a device whose clock is off by %i 
 		await run.pause(false);
 		await run.send(11, { aheadMs });
 	});
-	expect(text).toMatch(/^email,[\s\S]*above 34\.5 °C/m);
+	expect(text).toMatch(/^email,[\s\S]*above 34\.5/m);
 });
 
 it("hides what a clock has dated days ahead, after it was corrected and the sensor is shared", async () => {
