@@ -110,25 +110,26 @@ describe("an import into a sensor that has the signal", () => {
 		expect((await add("faulty", "strain", ["jam", "jam"])).status).toBe(409);
 	});
 
-	it("converts a stated unit, and rejects one of another quantity", async () => {
+	it("converts a stated unit, and stores one of another quantity apart", async () => {
 		await add("cellar", "t1 [°C]", [10, 11]);
 		const { problems } = (await add("cellar", "t1 [°F]", [50, 59])).import;
 		expect(problems.map(({ message }) => message).join()).toContain("converted from °F to °C");
-		expect((await add("cellar", "t1 [hPa]", [990, 991])).status).toBe(409);
+		const apart = (await add("cellar", "t1 [hPa]", [990, 991])).import.problems;
+		expect(apart.map(({ message }) => message).join()).toContain('stored in "t1 in hPa"');
+		expect((await server.history("cellar", "t1_in_hPa"))?.v).toEqual([990, 991]);
 		expect((await stored("cellar")).slice(1)).toEqual(["°C", [10, 11, 10, 15]]);
 	});
 
-	it("reports a stated unit that the stored signal lacks", async () => {
+	it("gives a stated unit to a stored signal that has none", async () => {
 		await add("tank", "fill", [1, 2]);
-		expect((await add("tank", "fill [L]", [3, 4])).import.problems).toMatchObject([
-			{ reason: "unit_assumed" },
-		]);
-		expect(await stored("tank")).toEqual(["numeric", null, [1, 2, 3, 4]]);
+		await add("tank", "fill [L]", [3, 4]);
+		expect(await stored("tank")).toEqual(["numeric", "L", [1, 2, 3, 4]]);
 	});
 
-	it("still converts beat intervals in seconds", async () => {
-		await add("strap", "RR", [0.9, 1]);
-		await add("strap", "RR", [1, 1.1]);
+	it("asks for the unit of beat intervals that are too short for the stored signal's", async () => {
+		await add("strap", "RR [ms]", [900, 1_000]);
+		expect((await add("strap", "RR", [1, 1.1])).status).toBe(422);
+		await add("strap", "RR [s]", [1, 1.1]);
 		expect(await stored("strap")).toEqual(["rr", "ms", [900, 1_000, 1_000, 1_100]]);
 	});
 });
@@ -376,11 +377,10 @@ describe("importing files", () => {
 		expect((await server.history("live", "hr"))!.v).toEqual([60]);
 	});
 
-	it("reports a default unit that may be wrong", async () => {
+	it("assumes no unit that a file does not state", async () => {
 		const done = (await send({ "u.csv": "time,distance,temp [°C],hr\n1700000000,412,21,60\n" })).import;
-		expect(done.problems.filter(({ reason }) => reason === "unit_assumed")).toMatchObject([
-			{ message: '"distance" has no unit, so m was assumed.' },
-		]);
+		const { attributes } = (await server.sensor(done.sensors[0]!.sensor_id))!;
+		expect(attributes.map(({ unit }) => unit)).toEqual([null, "°C", "bpm"]);
 	});
 
 	it("finds the time range of unsorted rows, and reports the samples that it cannot store", async () => {

@@ -43,8 +43,7 @@ describe("POST /api/sensors/:id/data", () => {
 
 	it("accepts values in the query, but no GET that a web page may have caused", async () => {
 		const url = "/api/sensors/tracker/data?sensor_name=Bike&lat=47.05&lon=8.31&speed=12";
-		const message = "The unit of speed is unknown, so none was stored.";
-		expect(await server.request(url)).toMatchObject({ status: 200, body: { accepted: 2, message } });
+		expect(await server.request(url)).toMatchObject({ status: 200, body: { accepted: 2 } });
 		expect(await server.request(url, { method: "POST" })).toMatchObject({ body: { accepted: 2 } });
 		expect(await server.sensor("tracker")).toMatchObject({
 			sensor_name: "Bike",

@@ -76,16 +76,16 @@ const buffer = $derived(stream.buffer);
 // Lists recreate their entry objects from time to time. Resubscribe only if the ids change.
 const sensorKey = $derived(sensorId);
 const sensor = $derived(directory.get(sensorKey));
-const attributeKey = $derived.by(() => {
-	const own = sensor?.attributes.find((candidate) => candidate.attribute_id === attributeId);
-	return (sensor && own && heartRateInstead(sensor, own, spanMs))?.attribute_id ?? attributeId;
-});
-const attribute = $derived(sensor?.attributes.find((candidate) => candidate.attribute_id === attributeKey));
-const type = $derived(attribute && catalogued(attribute));
+const own = $derived(sensor?.attributes.find(({ attribute_id }) => attribute_id === attributeId));
 /** The paper's scale is in mV, so it needs a signal with a known voltage. */
-const paper = $derived(prefersPaper && convertUnit(1, attribute?.unit ?? "", "mV") !== undefined);
+const paper = $derived(prefersPaper && convertUnit(1, own?.unit ?? "", "mV") !== undefined);
 /** Duration that the plot shows. On ECG paper, it follows from the width, rounded up to full seconds. */
 const spanMs = $derived(paper ? Math.ceil(width / PAPER_PX_PER_MS / 1_000) * 1_000 : viewClock.windowMs);
+const attributeKey = $derived(
+	(sensor && own && heartRateInstead(sensor, own, spanMs))?.attribute_id ?? attributeId,
+);
+const attribute = $derived(sensor?.attributes.find((candidate) => candidate.attribute_id === attributeKey));
+const type = $derived(attribute && catalogued(attribute));
 const colorOf = viewColors();
 const token = $derived(attribute?.color ? seriesStyle(sensorKey, attribute.color).token : colorOf(sensorKey));
 const fields = $derived(type ? shownFields(type) : []);

@@ -248,7 +248,7 @@ const CASES: [title: string, files: Files, expected: string[], options?: ReadOpt
 	[
 		"beat intervals in seconds",
 		{ "a.csv": lines("time_s,IBI", "0,0.812", "1,0.79") },
-		["IBI [ms]: 812@0 790@1000"],
+		["IBI: 0.812@0 0.79@1000"],
 		START,
 	],
 	[
@@ -260,13 +260,13 @@ const CASES: [title: string, files: Files, expected: string[], options?: ReadOpt
 	[
 		"beats without timestamps in a table",
 		{ "a.csv": lines("RR,hr", "800,75", "1000,60") },
-		["RR [ms]: 800@800 1000@1800", "hr: 75@800 60@1800"],
+		["RR: 800@800 1000@1800", "hr: 75@800 60@1800"],
 		START,
 	],
 	[
 		"a list of beats with an invalid line",
 		{ "a.txt": lines("RR", "800", "810", "lost", "820") },
-		["RR [ms]: 800@800 810@1610 820@2430"],
+		["RR: 800@800 810@1610 820@2430"],
 		START,
 	],
 	[

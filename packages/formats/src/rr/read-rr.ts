@@ -1,6 +1,7 @@
 import { phrase } from "@sensocto/protocol";
 import { waveformOfFile } from "../columns/signal-types.ts";
 import { isBeatInterval, RR, typicalInterval } from "../recipe/beat-signals.ts";
+import { unitInName } from "../recipe/name-units.ts";
 import { BEAT_NAME } from "../recipe/names.ts";
 import { BlockBuilder, lastBlocks } from "../recording/block-builder.ts";
 import type { FileSource, Reading, SampleBlock } from "../recording/recording.ts";
@@ -23,7 +24,9 @@ const WAVEFORM_SMOOTHNESS = 0.9;
 /** The layout of a list of intervals. */
 export interface RrLayout {
 	readonly isTitled: boolean;
-	/** Factors that convert the intervals and the times to ms. The latter is null if the lines have no times. */
+	/** The unit that the title states. */
+	readonly unit: string | null;
+	/** Factors that convert the intervals and the times to ms, to place the beats. The latter is null if the lines have no times. */
 	readonly scale: number;
 	readonly timeScale: number | null;
 }
@@ -38,6 +41,7 @@ export function rrLayoutOf(lines: readonly string[], file: string): RrLayout | u
 	const isTitled = isTitle(filled[0] ?? "");
 	const rows = filled.slice(isTitled ? 1 : 0).map(rowOf);
 	if (rows.length < 2 || (!isTitled && Number.isNaN(rows[0]!.interval))) return undefined;
+	const unit = (isTitled && unitInName(filled[0]!.replaceAll('"', "").trim())) || null;
 	const intervals = rows.map(({ interval }) => interval);
 	const scale = typicalInterval(intervals) < 10 ? 1_000 : 1;
 	if (
@@ -48,28 +52,30 @@ export function rrLayoutOf(lines: readonly string[], file: string): RrLayout | u
 	if (!isTitled && isSmooth(intervals)) return undefined;
 	// A noisy waveform is not smooth, so only the name of its file distinguishes it from intervals.
 	if (Number.isNaN(rows[0]!.time))
-		return isTitled || waveformOfFile(file) === undefined ? { isTitled, scale, timeScale: null } : undefined;
+		return isTitled || waveformOfFile(file) === undefined
+			? { isTitled, unit, scale, timeScale: null }
+			: undefined;
 	const timeScale = [1, 1_000].find((factor) => {
 		const fitting = rows
 			.slice(1)
 			.filter(({ interval, time }, at) => Math.abs((time - rows[at]!.time) * factor - interval * scale) < 2);
 		return fitting.length >= (rows.length - 1) / 2;
 	});
-	return timeScale === undefined ? undefined : { isTitled, scale, timeScale };
+	return timeScale === undefined ? undefined : { isTitled, unit, scale, timeScale };
 }
 
 /** Reads beat-to-beat intervals from text, one per line. Each beat is timestamped at the end of its interval. */
 export async function* readRr(
 	file: FileSource,
 	reading: Reading,
-	{ isTitled, scale, timeScale }: RrLayout,
+	{ isTitled, scale, timeScale, unit }: RrLayout,
 ): AsyncGenerator<SampleBlock> {
 	if (!isTitled && timeScale === null)
 		reading.note(
 			"rate_assumed",
 			phrase`${file.name} has no header, and was assumed to contain beat-to-beat intervals. If it is a waveform, specify its sampling rate.`,
 		);
-	const beats = new BlockBuilder(RR);
+	const beats = new BlockBuilder({ ...RR, unit });
 	const skipped = new SkippedValues(file.name, reading);
 	const startMs = reading.startOf(file.name);
 	let beatMs = startMs;
@@ -86,7 +92,7 @@ export async function* readRr(
 				continue;
 			}
 			beatMs = nextMs;
-			beats.pushNumber(beatMs, intervalMs);
+			beats.pushNumber(beatMs, interval);
 			if (beats.isFull) yield* lastBlocks([beats]);
 		}
 	skipped.end();

@@ -23,11 +23,11 @@ const groups = $derived.by(() => {
 	const open = sensor.attributes.filter((attribute) => likelyUnits(attribute).length > 0);
 	const keyOf = ({ attribute_id, attribute_type }: (typeof open)[number]): string =>
 		/^e[ceom]g$/.test(attribute_type) ? attribute_type : `:${attribute_id}`;
-	return [...Map.groupBy(open, keyOf)].slice(0, MAX_SHOWN).map(([key, signals]) => ({
+	return [...Map.groupBy(open, keyOf)].slice(0, MAX_SHOWN).map(([key, [first, ...others]]) => ({
 		key,
-		ids: signals.map(({ attribute_id }) => attribute_id),
-		name: signals.length > 1 ? key.toUpperCase() : (signals[0].display_name ?? signals[0].attribute_id),
-		units: likelyUnits(signals[0]),
+		ids: [first!, ...others].map(({ attribute_id }) => attribute_id),
+		name: others.length > 0 ? key.toUpperCase() : (first!.display_name ?? first!.attribute_id),
+		units: likelyUnits(first!),
 	}));
 });
 
