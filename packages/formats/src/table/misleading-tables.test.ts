@@ -121,7 +121,7 @@ describe("a list of numbers", () => {
 
 	it("may have decimal commas or exponents", async () => {
 		const seconds = intervals.map((ms) => `0,${ms}`).join(" ");
-		expect((await read([seconds])).named.RR!.values).toEqual(intervals);
+		expect((await read([seconds])).named.RR!.values).toEqual(intervals.map((ms) => ms / 1_000));
 		expect((await read(intervals.map((ms) => ms.toExponential(18)))).named.RR!.values).toEqual(intervals);
 	});
 

@@ -71,7 +71,7 @@ export class Recipes {
 		const { isOpen } = this.#gate;
 		const row = toPreviousRecipe(isOpen ? parts : toPreviousUnits(parts), isOpen);
 		const values = [row, sources, successors, chosen].map((value) => JSON.stringify(value));
-		await sql`insert into sensor_recipes as stored values (${sensorId}, ${sql.join(values)})
+		await sql`insert into sensor_recipes as stored (sensor_id, recipe, sources, successors, chosen) values (${sensorId}, ${sql.join(values)})
 			on conflict (sensor_id) do update set recipe = excluded.recipe, chosen = excluded.chosen, ${MERGE_FACTS}`.execute(
 			this.#kysely,
 		);
@@ -90,7 +90,9 @@ export class Recipes {
 
 	/** Loads the recipes of these sensors, or of all. */
 	async load(sensorIds?: readonly string[]): Promise<void> {
-		const all = this.#kysely.selectFrom("sensor_recipes").selectAll();
+		const all = this.#kysely
+			.selectFrom("sensor_recipes")
+			.select(["sensor_id", "recipe", "chosen", "sources", "successors"]);
 		const rows = await (sensorIds === undefined
 			? all
 			: all.where(sql<boolean>`sensor_id = any(${sensorIds})`)
@@ -108,7 +110,7 @@ export class Recipes {
 		for (const id of batch.keys()) if (!this.#exists(id)) this.forget(id);
 		const additions = Object.fromEntries([...batch].filter(([id]) => this.unsaved.has(id)));
 		const { rows } = await sql<{ sensor_id: string }>`
-			insert into sensor_recipes as stored
+			insert into sensor_recipes as stored (sensor_id, recipe, sources, successors)
 			select key, value - '{chosen,sources,successors}'::text[], coalesce(value -> 'sources', '{}'), coalesce(value -> 'successors', '{}')
 			from jsonb_each(${JSON.stringify(additions)}::jsonb)
 			where exists (select from sensors where external_id = key)
