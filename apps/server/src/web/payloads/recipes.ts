@@ -98,8 +98,9 @@ export class Recipes {
 			: all.where(sql<boolean>`sensor_id = any(${sensorIds})`)
 		).execute();
 		for (const id of sensorIds ?? []) if (!this.unsaved.has(id)) this.#bySensor.delete(id);
-		for (const { recipe: row, sensor_id, ...facts } of rows) {
-			const recipe = { ...fromPreviousUnits(fromPreviousRecipe(row)), ...factsIn(facts) };
+		for (const { chosen, recipe: row, sensor_id, sources, successors } of rows) {
+			const facts = factsIn({ chosen, sources, successors });
+			const recipe = { ...fromPreviousUnits(fromPreviousRecipe(row)), ...facts };
 			const unsaved = this.unsaved.get(sensor_id);
 			this.#bySensor.set(sensor_id, unsaved === undefined ? recipe : extended(recipe, unsaved));
 		}
