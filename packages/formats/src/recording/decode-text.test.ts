@@ -80,3 +80,8 @@ it("rejects a file that changes its encoding or contains zeros", async () => {
 	);
 	await expect(streamed(utf8("time,value\n\0\0\0\0"))).rejects.toThrow("binary data");
 });
+
+it("reads UTF-8 with a cut character as UTF-8", () => {
+	const bytes = Buffer.concat([utf8('{"temp":"21 °C","note":"'), utf8("😀").subarray(0, 2), utf8('"}')]);
+	expect(decodeText(bytes)).toBe('{"temp":"21 °C","note":"\uFFFD"}');
+});

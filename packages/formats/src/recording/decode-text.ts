@@ -4,21 +4,27 @@ import { analyse } from "chardet";
 export const SAMPLE_BYTES = 65_536;
 
 /**
- * The encodings that the detector may choose besides Windows-1252, with the confidence in percent that each needs. Without
+ * The encodings that the detector may choose besides UTF-8 and Windows-1252, with the confidence in percent that each needs. Without
  * this limit, it takes `µV` for Shift JIS.
  */
-const MIN_CONFIDENCE: Readonly<Record<string, number>> = { "UTF-8": 25, "UTF-16LE": 50, "UTF-16BE": 50 };
+const MIN_CONFIDENCE: Readonly<Record<string, number>> = { "UTF-16LE": 50, "UTF-16BE": 50 };
 
 const UTF_8 = new TextDecoder();
 const STRICT_UTF_8 = new TextDecoder("utf-8", { fatal: true });
 
 /** Returns the encoding of a text, which may end within a character. */
 export function encodingOf(bytes: Uint8Array): string {
-	const matches = analyse(bytes.subarray(0, SAMPLE_BYTES));
-	return (
-		matches.find(({ confidence, name }) => confidence >= (MIN_CONFIDENCE[name] ?? Infinity))?.name ??
-		"windows-1252"
+	const sample = bytes.subarray(0, SAMPLE_BYTES);
+	const wide = analyse(sample).find(
+		({ confidence, name }) => confidence >= (MIN_CONFIDENCE[name] ?? Infinity),
 	);
+	return wide?.name ?? (isMostlyUtf8(sample) ? "UTF-8" : "windows-1252");
+}
+
+/** The detector rules UTF-8 out after one invalid byte, so a text that is cut within a character would turn `°C` into `Â°C`. */
+function isMostlyUtf8(bytes: Uint8Array): boolean {
+	const special = UTF_8.decode(bytes).match(/\P{ASCII}/gu) ?? [];
+	return special.filter((character) => character === "\uFFFD").length <= special.length / 2;
 }
 
 /** Returns the text of valid UTF-8, which needs no detection. A zero before the last byte may be half of a UTF-16 unit. */
