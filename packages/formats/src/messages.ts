@@ -5,23 +5,20 @@ export { Flattener } from "./message/flatten.ts";
 export { addFields, addPoint, MAX_LINE, type Point, parseLine } from "./message/line-protocol.ts";
 export { checkLines, PAYLOAD_LIMITS, tooLarge, unreadable } from "./message/payload-limits.ts";
 export { JsonReader, type Target } from "./message/read-json.ts";
-export {
-	type KnownAttribute,
-	type KnownAttributes,
-	type Misfit,
-	NEW_SENSOR,
-	Readings,
-	type SensorEvent,
-	type SensorReadings,
-	type SensorSetup,
-	type SetupOf,
-	type Signal,
-	type SkippedField,
-} from "./message/readings.ts";
+export { Readings, type SkippedField } from "./message/readings.ts";
 export { isId, senderKeys } from "./message/record-labels.ts";
 export { findTime, findTimeAxis, readDate, timesIn } from "./message/record-time.ts";
 export { layoutOf } from "./message/row-layout.ts";
+export type { Misfit, SensorEvent, SensorReadings } from "./message/sensor-readings.ts";
+export {
+	type KnownAttribute,
+	type KnownAttributes,
+	NEW_SENSOR,
+	type SensorSetup,
+	type SetupOf,
+} from "./message/sensor-setup.ts";
 export { keyedSeriesOf, seriesChecksum, seriesOf } from "./message/series-names.ts";
+export type { Signal } from "./message/signal.ts";
 export { checksumOf } from "./message/signal-names.ts";
 export { factsOf, type StoredRecipe, withoutFacts } from "./message/stored-recipe.ts";
 export { readTable, type Table } from "./message/table-text.ts";

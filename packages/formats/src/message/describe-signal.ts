@@ -16,7 +16,7 @@ import { typeNamed } from "../recipe/names.ts";
 import { unitAmong } from "../recipe/stated-units.ts";
 import { contradicts, isTemperature, suggestColumn } from "../recipe/suggest-column.ts";
 import type { Scope } from "./flatten.ts";
-import type { Signal } from "./readings.ts";
+import type { Signal } from "./signal.ts";
 import { idOf } from "./signal-names.ts";
 
 /** Returns the unit that a field's name states. The name of a nested field has lost the brackets and slashes of its key. */

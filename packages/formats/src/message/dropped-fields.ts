@@ -2,9 +2,9 @@ import { type JsonRecord, MINUTE_MS, type Phrase, phrase } from "@sensocto/proto
 import { isStatusName, isTimeText, isZoneLabel, isZoneText } from "../recipe/text-kinds.ts";
 import { isLocal } from "../time/date-cells.ts";
 import type { Scope } from "./flatten.ts";
-import type { SensorReadings } from "./readings.ts";
 import { mayName } from "./record-labels.ts";
 import { readDate } from "./record-time.ts";
+import type { SensorReadings } from "./sensor-readings.ts";
 
 /** Number of characters of a value that a warning quotes. */
 const QUOTED = 40;

@@ -2,7 +2,7 @@ import { isMissing, LIMITS, readText, STRUCTURED } from "@sensocto/protocol";
 import { typeNamed } from "../recipe/names.ts";
 import type { Flattener, Scope } from "./flatten.ts";
 import { type Point, storedFields } from "./line-protocol.ts";
-import type { Signal } from "./readings.ts";
+import type { Signal } from "./signal.ts";
 
 /** The attributes that state a unit, each with the fields that it applies to. */
 const UNIT_ATTRIBUTES = Object.entries({

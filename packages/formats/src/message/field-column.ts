@@ -2,7 +2,7 @@ import { isRecord } from "@sensocto/protocol";
 import { applyColumn, type ColumnReader } from "../recipe/apply-column.ts";
 import { isNumeric } from "../recipe/field-values.ts";
 import type { RecipeColumn } from "../recipe/recipe.ts";
-import type { Signal } from "./readings.ts";
+import type { Signal } from "./signal.ts";
 
 /** The members of an object that a column's factor and codes apply to. */
 const MEASURED = new Set(["value", "values", "samples", "x", "y", "z"]);

@@ -26,10 +26,12 @@ import { describeSignal, impliedUnit, isDigits, namesIntervals } from "./describ
 import { reportDropped, reportHidden, reportOtherTimes } from "./dropped-fields.ts";
 import { isOffGlobe, withStatedUnits } from "./position-values.ts";
 import { type NamedQuantity, namedQuantity, withPlainName, withPlainValue } from "./quantity-names.ts";
-import type { Readings, SensorReadings, Signal } from "./readings.ts";
+import type { Readings } from "./readings.ts";
 import { labelChecker, labelKeys, labelsOf, senderKeys } from "./record-labels.ts";
 import { distinguishingKeys, isTag, type RecordList } from "./record-tags.ts";
 import { findTime, findTimeAxis, isFeature, readDate, readDateOrLocal } from "./record-time.ts";
+import type { SensorReadings } from "./sensor-readings.ts";
+import type { Signal } from "./signal.ts";
 import { Position } from "./signal-names.ts";
 import { reportSuccessor } from "./successors.ts";
 

@@ -1,8 +1,8 @@
 import { shownText, withoutSecrets } from "../recipe/credentials.ts";
 import { reportHidden } from "./dropped-fields.ts";
 import type { Flattener, Scope } from "./flatten.ts";
-import type { Signal } from "./readings.ts";
 import { seriesOf } from "./series-names.ts";
+import type { Signal } from "./signal.ts";
 
 /** One line of InfluxDB's line protocol. */
 export interface Point {

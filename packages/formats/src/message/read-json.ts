@@ -9,12 +9,13 @@ import { findVaryingTime } from "../table/record-times.ts";
 import { Flattener, type Scope } from "./flatten.ts";
 import { checkRows, unreadable } from "./payload-limits.ts";
 import { namedQuantity, withPlainName, withPlainValue } from "./quantity-names.ts";
-import type { Readings, SensorReadings } from "./readings.ts";
+import type { Readings } from "./readings.ts";
 import { deviceKeys, isId, labelKeys, labelsOf, senderKeys, signalKey } from "./record-labels.ts";
 import { mayBeTag } from "./record-tags.ts";
 import { findTime, readDateOrLocal } from "./record-time.ts";
 import { layoutOf, type RowLayout } from "./row-layout.ts";
 import { isSenml, readSenml } from "./senml.ts";
+import type { SensorReadings } from "./sensor-readings.ts";
 import { join } from "./signal-names.ts";
 import { suggest } from "./suggest.ts";
 

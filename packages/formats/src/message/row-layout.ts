@@ -1,7 +1,7 @@
 import { isRecord, type JsonRecord } from "@sensocto/protocol";
 import { roleOf } from "../recipe/names.ts";
-import type { Reading, SensorReadings } from "./readings.ts";
 import { findTime } from "./record-time.ts";
+import type { Reading, SensorReadings } from "./sensor-readings.ts";
 
 /** Adds a row's values to the sensor. Returns false, and adds nothing, if the row has another layout. */
 export type RowLayout = (row: JsonRecord) => boolean;

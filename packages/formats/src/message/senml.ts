@@ -7,7 +7,8 @@ import {
 	unitSymbol,
 } from "@sensocto/protocol";
 import { isSecret } from "../recipe/names.ts";
-import type { Readings, SensorReadings } from "./readings.ts";
+import type { Readings } from "./readings.ts";
+import type { SensorReadings } from "./sensor-readings.ts";
 import { SignalNames } from "./signal-names.ts";
 
 /** Times below this many seconds are relative to the present (RFC 8428, section 4.5.3). */

@@ -3,7 +3,9 @@ import { isNumeric, numberIn } from "../recipe/field-values.ts";
 import { unitInName } from "../recipe/name-units.ts";
 import type { RecipeColumn } from "../recipe/recipe.ts";
 import { FieldColumn } from "./field-column.ts";
-import type { KnownAttribute, SensorEvent, Signal } from "./readings.ts";
+import type { SensorEvent } from "./sensor-readings.ts";
+import type { KnownAttribute } from "./sensor-setup.ts";
+import type { Signal } from "./signal.ts";
 
 /** Whether a name can be part of a stored recipe. */
 export const isStorable = (name: string): boolean =>

@@ -1,6 +1,6 @@
 import { EARLIEST_DATE_MS, isAttributeId, isFractionalSeconds, isRecord, LIMITS } from "@sensocto/protocol";
-import type { Reading, SensorEvent, SensorReadings } from "./readings.ts";
 import { readDate } from "./record-time.ts";
+import type { Reading, SensorEvent, SensorReadings } from "./sensor-readings.ts";
 
 /** Columns save no time for fewer readings. */
 const MIN_COLUMN_READINGS = 32;

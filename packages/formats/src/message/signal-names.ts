@@ -3,7 +3,8 @@ import { cached } from "../recipe/cached.ts";
 import { roleOf } from "../recipe/names.ts";
 import { columnOf } from "../recording/recipe-fields.ts";
 import { PAYLOAD_LIMITS, tooLarge } from "./payload-limits.ts";
-import type { SensorReadings, Signal } from "./readings.ts";
+import type { SensorReadings } from "./sensor-readings.ts";
+import type { Signal } from "./signal.ts";
 
 /** How a field contributes to the names of the signals in it. */
 export type Step =

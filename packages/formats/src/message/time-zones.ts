@@ -3,8 +3,9 @@ import { isLocal } from "../time/date-cells.ts";
 import { LocalClock } from "../time/local-clock.ts";
 import { inRepeatedHour } from "../time/repeated-hour.ts";
 import { zoneInField } from "../time/stated-zone.ts";
-import type { Readings, SensorReadings } from "./readings.ts";
+import type { Readings } from "./readings.ts";
 import { readDate } from "./record-time.ts";
+import type { SensorReadings } from "./sensor-readings.ts";
 
 const MAX_DEVICES = 50_000;
 
