@@ -178,7 +178,7 @@ describe("the same content as a file, by HTTP and by MQTT", () => {
 });
 
 // Releases have stored both results, so neither may change. packages/formats/README.md lists them.
-describe("content that releases read differently", () => {
+describe("content that a file and a message name differently", () => {
 	const summary = (signals: Awaited<ReturnType<typeof asFile>>) =>
 		signals.map(({ id, type, unit, values }) => `${id} ${type} ${unit} ${values[1]}`).join(", ");
 	const record = (fields: object) => list((ms) => ({ time: iso(ms), ...fields }));
