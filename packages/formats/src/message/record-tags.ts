@@ -35,6 +35,10 @@ const isWord = (value: unknown): value is string =>
 const isCode = (value: unknown): boolean =>
 	Number.isInteger(value) || (typeof value === "string" && /^\d[\d.:*-]*$/.test(value));
 
+/** Whether a record has a temperature or a value of its own, so that an integer under `room` is neither. */
+const hasOwnReading = (record: JsonRecord): boolean =>
+	hasPlainValue(record) || Object.keys(record).some((key) => /^temp(?:erature?)?[cf]?$/.test(plainName(key)));
+
 /** Returns whether a field is a tag in any record. A number under `room` may be a temperature, and one under `id` a counter. */
 export function isTag(record: JsonRecord, key: string): boolean {
 	const kind = kindOf(key);
@@ -42,7 +46,7 @@ export function isTag(record: JsonRecord, key: string): boolean {
 	const value = record[key];
 	if (kind === "id")
 		return key !== "_id" && isWord(value) && (CHOSEN_NAME.test(value) || ONE_WIRE.test(value));
-	if (kind === "place") return isWord(value);
+	if (kind === "place") return isWord(value) || (/^\d+$/.test(String(value)) && hasOwnReading(record));
 	return (isWord(value) || isCode(value)) && (kind === "place ID" || hasPlainValue(record));
 }
 

@@ -126,6 +126,18 @@ it.each([
 	);
 });
 
+it("keeps numbered rooms apart, in a list and in separate messages", async () => {
+	const device = new TestDevice();
+	const batch = [101, 102, 101].map((room, n) => ({ time: NOW - 9_000 + 1_000 * n, room, temp: n }));
+	for (const row of batch) await device.send("/single", row);
+	await device.send("/list", batch);
+	expect(
+		device.signals.flatMap(([sensor, id, , , values]) =>
+			/temp/.test(id) ? `${sensor} ${id} ${values}` : [],
+		),
+	).toEqual(["single temp 0,2", "single 102_temp 1", "list 101_temp 0,2", "list 102_temp 1"]);
+});
+
 it("names the successor of a signal that has mixed several quantities", async () => {
 	const device = new TestDevice(undefined, [
 		["s", "level", "numeric", null],

@@ -5,7 +5,7 @@ export const ESPHOME_STATE =
 	/^(?<sensor>.+)\/(?:sensor|binary_sensor|text_sensor|switch|light|fan|number|select|cover|lock|valve)\/(?<signal>[^/]+)\/state$/;
 
 /** The recipe for the state of an entity. */
-export const ENTITY_STATE: VendorRecipe = { units: "discovery" };
+export const ENTITY_STATE: VendorRecipe = {};
 
 /** ESPHome. Only its announcements state units. */
 export const ESPHOME: Family = {

@@ -31,8 +31,6 @@ export interface VendorRecipe {
 		/** The field with a device's display name. */
 		readonly name_field?: string | undefined;
 	};
-	/** Set if the family states its units only by discovery. */
-	readonly units?: "discovery";
 	/** By the last words of a name, which a channel number may follow. The first match applies. */
 	readonly columns?: Readonly<Record<Names, VendorColumn>>;
 	/** Fields that are no readings. */
