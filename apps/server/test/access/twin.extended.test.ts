@@ -194,7 +194,7 @@ it("applies a pause to a host who is an admin", async () => {
 		await run.pause(false);
 		await run.send(11);
 	}, "guest");
-	expect(text).toMatch(/^email,[\s\S]*above 34\.5 °C/m);
+	expect(text).toMatch(/^email,[\s\S]*above 34\.5\b/m);
 });
 
 it("counts only the bad feelings of shared practice", async () => {

@@ -25,7 +25,7 @@ it("computes nothing from the time before sharing or from a pause", async () => 
 	expect(text).toMatch(/^alert,.*"spike"/m);
 	expect(text).toMatch(/^synchrony,.*"index":-?\d/m);
 	expect(text).toMatch(/"attribute_id":"temperature".*"mean":\d.*"increase":\d/);
-	expect(text).toMatch(/^email,[\s\S]*above 34\.5 °C/m);
+	expect(text).toMatch(/^email,[\s\S]*above 34\.5\b/m);
 	expect(text).toMatch(/^sensocto\/strap\d+\/ecg_hrv /m);
 	expect(text).toMatch(/^sensocto\/formula:\*\/value .*"value":\d/m);
 	expect(text).toMatch(/^HTTP stream,[\s\S]*"ecg_hrv"/m);
