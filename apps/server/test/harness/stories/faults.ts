@@ -48,6 +48,10 @@ function* wrongValues({ current, earlier, story }: Omit<Fault, keyof Finding>): 
  */
 function* losses({ all, current, earlier, story }: Omit<Fault, keyof Finding>): Generator<Finding> {
 	if (earlier === undefined) return;
+	// A new signal that has its numbers only as texts has not worked, and a numeric one takes no words.
+	const isNumberAsText = ([round, values]: [number, unknown[]]): boolean =>
+		typeof story.steps[round]!.value === "number" && typeof values[0] === "string";
+	if (isNew(earlier) && [...earlier.values].some(isNumberAsText)) return;
 	const mustStay = !isNew(earlier) && !isMixed(earlier, story);
 	let keptNumbers = 0;
 	for (const [round, values] of earlier.values) {

@@ -24,7 +24,8 @@ export function hasReading(signal: StoredSignal, { steps }: Story, round: number
 	const values = valuesIn(signal, round);
 	if (value === URL_WITH_TOKEN) return values.includes(value.replace(/=.*/, "=…"));
 	if (typeof value !== "number") return values.includes(value);
-	const isAsSent = !statesUnit || signal.unit === null || signal.unit === unit;
+	const hasOwnUnit = signal.values.get(round)?.some((each) => isRecord(each) && each.unit === unit);
+	const isAsSent = hasOwnUnit || !statesUnit || signal.unit === null || signal.unit === unit;
 	return values.some((each) => isNear(each, isAsSent ? value : convertUnit(value, unit, signal.unit!)));
 }
 
