@@ -17,7 +17,8 @@ const value = $derived.by(() => {
 			text: coordinatesText({ latitude: latest(0), longitude: latest(1) }, PLACE_DIGITS),
 			unit: `± ${formatLength(latest(2))}`,
 		};
-	return fieldText(buffer.type, 0, latest(0), null);
+	// A source declares its type, which states the unit.
+	return fieldText(buffer.type, 0, latest(0), buffer.type.unit);
 });
 </script>
 
