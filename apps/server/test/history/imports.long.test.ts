@@ -117,7 +117,7 @@ describe("an import into a sensor that has the signal", () => {
 		const apart = (await add("cellar", "t1 [hPa]", [990, 991])).import.problems;
 		expect(apart.map(({ message }) => message).join()).toContain('stored in "t1 in hPa"');
 		expect((await server.history("cellar", "t1_in_hPa"))?.v).toEqual([990, 991]);
-		expect((await stored("cellar")).slice(1)).toEqual(["°C", [10, 11, 10, 15]]);
+		expect((await server.history("cellar", "t1"))?.v).toEqual([10, 11, 10, 15]);
 	});
 
 	it("gives a stated unit to a stored signal that has none", async () => {

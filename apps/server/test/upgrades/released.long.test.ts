@@ -438,7 +438,9 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 			const keeper = as("keeper");
 			await keeper.feed("new-gauge", { depth: 80 }, "?sensor_type=gauge");
 			const attributes = async () => (await keeper.ok("GET", "/api/sensors/new-gauge")).sensor.attributes;
-			await expect.poll(attributes, WITHIN).toMatchObject(answers["a new gauge"]);
+			// The stored type has no attribute type, so that of a new signal follows from its name.
+			const expected = answers["a new gauge"].map((each) => ({ ...each, attribute_type: "depth" }));
+			await expect.poll(attributes, WITHIN).toMatchObject(expected);
 		});
 
 		it("undoes a stored shift, and leaves the samples that arrived after it", async () => {

@@ -45,6 +45,8 @@ describe.skipIf(!hasCommit(GUESSING))("after an upgrade from guessed units", () 
 		await stream("oximeter", "spo2", 0.97);
 		await post("phone", { battery: 0.79 });
 		await post("torch", { battery: 2 });
+		await post("dryer", { humidity: 30 });
+		await post("kiln", { humidity: "30 %" });
 		await post("hydrometer", { battery: 3.9 });
 		await post("porch", { temp: 41 });
 		await call("PATCH", "/api/sensors/porch/attributes/temp", { unit: "°F" });
@@ -73,6 +75,19 @@ describe.skipIf(!hasCommit(GUESSING))("after an upgrade from guessed units", () 
 		await post("torch", { battery: 0.9 });
 		await post("new", { battery: 0.79 });
 		expect([await shown("torch"), await shown("new")]).toEqual([["battery 0.9 %"], ["battery 0.79 null"]]);
+	});
+
+	it("never rescales a value that states %, nor any after the device has sent a percentage", async () => {
+		await post("kiln", { humidity: 0.25, unit: "%" });
+		expect(await shown("kiln")).toContain("humidity 0.25 %");
+		const unit = async () => (await call("GET", "/api/sensors/dryer/recipe")).recipe.columns.humidity.unit;
+		await post("dryer", { humidity: 0.25 });
+		await expect.poll(unit).toBe("ratio");
+		await post("dryer", { humidity: 51.8 });
+		expect(await shown("dryer")).toEqual(["humidity 51.8 %"]);
+		await expect.poll(unit).toBeUndefined();
+		await post("dryer", { humidity: 0.5 });
+		expect(await shown("dryer")).toEqual(["humidity 0.5 %"]);
 	});
 
 	it("continues the signal of a battery's voltage", async () => {

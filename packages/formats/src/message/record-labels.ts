@@ -35,9 +35,12 @@ const ALL_NAMES = new Set(
 	[DEVICE_NAMES, DEVICE_IDS, LABEL_NAMES, SIGNAL_NAMES, ADDRESS_NAMES, SERIAL_NAMES].flat(),
 );
 
+const hasTagsAndFields = (record: JsonRecord): boolean => isRecord(record.tags) && isRecord(record.fields);
+
 /** Most messages have none of these names, and need no further search. */
 const mayHaveLabel = (record: unknown): boolean =>
-	isRecord(record) && Object.keys(record).some((key) => ALL_NAMES.has(plainName(key)));
+	isRecord(record) &&
+	(hasTagsAndFields(record) || Object.keys(record).some((key) => ALL_NAMES.has(plainName(key))));
 
 const hasValue = (record: JsonRecord): boolean =>
 	Object.keys(record).some((key) => roleOf(key, record[key]) === "value");
@@ -139,6 +142,7 @@ export function labelKeys(
 		// Telegraf's JSON format.
 		if (isRecord(record.fields) && isText(record.name))
 			return isRecord(record.tags) ? ["name", "tags"] : ["name"];
+		if (hasTagsAndFields(record)) return ["tags"];
 		const devices = deviceKeys(record);
 		const signal = signalKey(record);
 		const subject = shared && findKey(record, [shared], (value) => isLabel(value, shared));

@@ -1,6 +1,7 @@
 import { isMissing, type JsonRecord, readNumberText } from "@sensocto/protocol";
 import { cached } from "../recipe/cached.ts";
 import { numberIn } from "../recipe/field-values.ts";
+import { isQuantity } from "../recipe/name-units.ts";
 import { isSecret, LABEL_NAMES, plainName, roleOf } from "../recipe/names.ts";
 import { isStatusName } from "../recipe/text-kinds.ts";
 import { CHOSEN_NAME, hasPlainValue, isName } from "./record-labels.ts";
@@ -8,12 +9,12 @@ import { CHOSEN_NAME, hasPlainValue, isName } from "./record-labels.ts";
 // A tag is a field that says where a record was measured, such as its room or its register. Records that differ in a tag
 // never share a signal.
 
-const PLACE = /^(?:room|raum|zimmer|location|standort|place|site)(?:id|name)?$/;
+const PLACE = /^(?:room|raum|zimmer|location|standort|place|site|building)(?:id|name)?$/;
 const REGISTER = /^(?:reg(?:ister)?|obis|ch(?:annel)?|pin|port)(?:id|n[or]|number|addr(?:ess)?|code)?$/;
 
 /** Further names of a number that can count the parts of a device. They are also the names of readings. */
 const PART =
-	/^(?:zone|floor|phase|probe|slot|cell|string|bank|tag|host|slave|sensor|node|device|meter|addr(?:ess)?)(?:id|n[or]|num(?:ber)?|index)?$/;
+	/^(?:zone|floor|phase|probe|tank|pump|valve|slot|cell|string|bank|tag|host|slave|sensor|node|device|meter|addr(?:ess)?)(?:id|n[or]|num(?:ber)?|index)?$/;
 
 /** The address of a 1-Wire thermometer. */
 const ONE_WIRE = /^28-?[\da-f]{12,14}$/i;
@@ -35,9 +36,13 @@ const isWord = (value: unknown): value is string =>
 const isCode = (value: unknown): boolean =>
 	Number.isInteger(value) || (typeof value === "string" && /^\d[\d.:*-]*$/.test(value));
 
-/** Whether a record has a temperature or a value of its own, so that an integer under `room` is neither. */
-const hasOwnReading = (record: JsonRecord): boolean =>
-	hasPlainValue(record) || Object.keys(record).some((key) => /^temp(?:erature?)?[cf]?$/.test(plainName(key)));
+/** Whether a value under `room` is its number. It is no temperature if it is too high, or if the record has another. */
+function isPlaceNumber(record: JsonRecord, value: unknown): boolean {
+	if (!isCode(value) || !Number.isInteger(Number(value))) return false;
+	const isReading = (key: string): boolean =>
+		Number(value) > 100 ? isQuantity(key) : /^temp(?:erature?)?[cf]?$/.test(plainName(key));
+	return hasPlainValue(record) || Object.keys(record).some(isReading);
+}
 
 /** Returns whether a field is a tag in any record. A number under `room` may be a temperature, and one under `id` a counter. */
 export function isTag(record: JsonRecord, key: string): boolean {
@@ -46,7 +51,7 @@ export function isTag(record: JsonRecord, key: string): boolean {
 	const value = record[key];
 	if (kind === "id")
 		return key !== "_id" && isWord(value) && (CHOSEN_NAME.test(value) || ONE_WIRE.test(value));
-	if (kind === "place") return isWord(value) || (/^\d+$/.test(String(value)) && hasOwnReading(record));
+	if (kind === "place") return isWord(value) || isPlaceNumber(record, value);
 	return (isWord(value) || isCode(value)) && (kind === "place ID" || hasPlainValue(record));
 }
 

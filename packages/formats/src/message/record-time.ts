@@ -60,9 +60,18 @@ export function isFeature(record: JsonRecord): record is JsonRecord & { properti
 	return record.type === "Feature" && isRecord(record.properties);
 }
 
-/** Some devices wrap every field in `{value}`, including the time. */
-const unwrapDate = (field: unknown, arrived: number): unknown =>
-	isRecord(field) && readDate(field.value, arrived) !== undefined ? field.value : field;
+/** A date and time without separators. As a Unix time in ms, it would lie after the year 2600. */
+const COMPACT_DATE = /^(20[1-9]\d)(\d\d)(\d\d)(\d\d)(\d\d)(\d\d)$/;
+
+/** Returns a date in a form that {@link readTime} reads. Some devices wrap every field in `{value}`, including the time. */
+function unwrapDate(field: unknown, arrived: number): unknown {
+	if (isRecord(field)) return readDate(field.value, arrived) === undefined ? field : field.value;
+	const mayBeCompact =
+		typeof field === "string" ? field.length === 14 : typeof field === "number" && field > 2e13;
+	return mayBeCompact && COMPACT_DATE.test(String(field))
+		? String(field).replace(COMPACT_DATE, "$1-$2-$3 $4:$5:$6")
+		: field;
+}
 
 /**
  * Finds the time of a record under any usual name, or else in its header.

@@ -5,7 +5,7 @@ import type { StoredRecipe } from "./stored-recipe.ts";
 export interface KnownAttribute {
 	readonly type: AttributeType;
 	readonly unit: string | null;
-	/** The unit that a connected device has declared for its numbers, if it is another. */
+	/** The unit that a connected device has declared for its numbers, if it is another. It is empty if it is not known. */
 	readonly deviceUnit?: string | undefined;
 	readonly last: { readonly payload: unknown; readonly timestamp: number } | null;
 }

@@ -7,7 +7,7 @@ export const HIDDEN = "…";
 // Names are compared in lower case and without separators.
 
 /** Names under which every text is a credential, wherever it appears. */
-const PASSWORD_NAME = /(?:pass(?:key|word|wd|phrase)|apikey|accesstoken)$/;
+const PASSWORD_NAME = /(?:pass(?:key|wor[dt]|wd|phrase)|apikey|accesstoken)$/;
 
 /** Further names of a field that holds a credential of any type. */
 const KEY_NAME = /(?:secret|(?:app|access|private|write|auth)key)$/;
@@ -55,7 +55,8 @@ const PASSWORD_PARAMETER = /^(?:pass|pwd)$/i;
 /** Further names of a key in a URL. Home Assistant signs a path with `authSig`. */
 const KEY_PARAMETER = /^(?:key|sig|authsig|jwt)$|signature$/i;
 
-const PARAMETER = /([?&#]([\w-]{1,40})=)([^?&#\s"']+)/g;
+/** A parameter of a URL, of a connection string or of a log line. */
+const PARAMETER = /((?:^|[?&#; ])([\w-]{1,40})=)([^?&#\s"']+?)(?=$|[?&#\s"']|;[\w -]{1,40}=)/g;
 
 /** A text member of an object in JSON or in Python's notation. */
 const MEMBER = /(["']([\w-]{1,40})["']: ?["'])([^"']+)/g;

@@ -84,19 +84,22 @@ function unitOfEnding(name: string): string | undefined {
 /** Units by which other quantities are often divided, with the words for the quantity that they measure themselves. */
 const DIVISORS: readonly (readonly [units: RegExp, quantity: RegExp])[] = [
 	[/^(?:k?g|lb)$/, new RegExp(`${QUANTITIES.kg.source}|${QUANTITIES.g.source}`, "i")],
-	[/^(?:k?m|ft)$/, new RegExp(`${QUANTITIES.m.source}|length|position`, "i")],
+	[/^(?:[ck]?m|ft)$/, new RegExp(`${QUANTITIES.m.source}|length|position|rain|snow`, "i")],
 	[/^(?:L|m³)$/, /vol/i],
 	[/^(?:s|min)$/, /time|duration|interval|latency/i],
 	[/^k?Wh$/, /energ|consum|yield/i],
 ];
 
-/** Returns whether a name ends with a divisor, as `VO2/kg` does. In `Weight/kg`, the slash precedes the unit. */
+/** The last word of a name, after a slash or after another unit. */
+const LAST_OF_COMPOUND =
+	/(?:\/ ?|(?<=[_ ](?:[kmuµμn]?g|[muµμ]S|k?Bq|m?mol|k?Wh|[km]?J|kcal|min|ft|ml|ct|eur|usd))[_ ](?!\d))[\p{L}\d³]+[)\]]?$/iu;
+
+/** Returns whether a name ends with a divisor, as `VO2/kg` and `ec_uS_cm` do. In `Weight/kg`, the slash precedes the unit. */
 export const endsWithDivisor = cached((name) => {
-	const slash = name.lastIndexOf("/");
-	if (slash === -1 || !/^\/ ?[\p{L}\d³]+[)\]]?$/u.test(name.slice(slash))) return false;
-	if (bracketedUnit(name) !== undefined) return false;
+	const at = name.search(LAST_OF_COMPOUND);
+	if (at === -1 || bracketedUnit(name) !== undefined) return false;
 	const unit = unitOfEnding(name) ?? "";
-	return DIVISORS.some(([units, quantity]) => units.test(unit) && !quantity.test(name.slice(0, slash)));
+	return DIVISORS.some(([units, quantity]) => units.test(unit) && !quantity.test(name.slice(0, at)));
 });
 
 /** Whether a text is a unit: a known one, or a quotient such as `W/m2`. A single letter is more likely a label. */

@@ -13,7 +13,9 @@ const subjectOf = cached((key) => /^(?!.*display)(.*?)(?:units?|uom|(?<=temp)sca
 export function unitsIn(record: JsonRecord, outer: readonly StatedUnit[] = []): readonly StatedUnit[] {
 	const own: StatedUnit[] = [];
 	const add = (subject: string, unit: unknown): void => {
-		if (unit === "imperial") own.push([subject, "°F"], [subject, "mph"]);
+		// Metric speeds are in m/s or km/h.
+		if (unit === "metric") own.push([subject, "°C"]);
+		else if (unit === "imperial") own.push([subject, "°F"], [subject, "mph"]);
 		else if (typeof unit === "string" && /^(?!metric|\d+$).{1,32}$/.test(unit)) own.push([subject, unit]);
 	};
 	const list = Array.isArray(record.values) && (record.units ?? record.si);

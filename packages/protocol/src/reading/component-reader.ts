@@ -15,8 +15,8 @@ const SENTINELS: readonly number[] = [
 export interface ReaderUnits extends SignalUnits {
 	/** The unit that the device has declared for numbers without one. It takes precedence over the recipe's. */
 	readonly declared?: string | undefined;
-	/** Settles the recipe's unit from a number without one, while that unit is still open. */
-	readonly settle?: ((value: number) => string | undefined) | undefined;
+	/** Returns the unit of a number while the recipe's unit is still open. `stated` is the unit that came with it. */
+	readonly settle?: ((value: number, stated?: string) => string | undefined) | undefined;
 }
 
 /**
@@ -83,12 +83,13 @@ export class ComponentReader {
 
 	/** A vector's components can have different units, so a payload's unit that does not fit refers to another component. */
 	#inUnit(value: number, unit: string | undefined): number {
-		return unit === undefined ? this.number(value) : this.#decided(value, decideUnit(this.#units, unit));
+		return unit === undefined ? this.number(value) : this.#unusual(value, unit);
 	}
 
-	#unusual(value: number): number {
+	#unusual(value: number, stated?: string): number {
 		const isOpen = this.#settle !== undefined && !this.#sentinels.includes(value);
-		return this.#decided(value, isOpen ? decideUnit(this.#units, this.#settle(value)) : this.#bare);
+		if (!isOpen && stated === undefined) return this.#decided(value, this.#bare);
+		return this.#decided(value, decideUnit(this.#units, isOpen ? this.#settle(value, stated) : stated));
 	}
 
 	#decided(value: number, decision: UnitDecision): number {

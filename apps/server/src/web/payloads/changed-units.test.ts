@@ -192,3 +192,11 @@ describe("a position", () => {
 		expect(device.misfits).toEqual([expect.stringContaining("no position in degrees")]);
 	});
 });
+
+it("converts between the systems of units that a message names", async () => {
+	const bodies = [
+		{ temp: 70, units: "imperial" },
+		{ temp: 20, units: "metric" },
+	];
+	expect(await sent("/a", bodies)).toContain("temp °F [70,68]");
+});

@@ -135,3 +135,13 @@ describe("a credential on any transport", () => {
 		for (const stored of await storedBy(name, value)) expect(stored).toContain(value);
 	});
 });
+
+it.each([
+	["Server=x;Password=hunter2;Port=5", "Server=x;Password=…;Port=5"],
+	["login user=ada password=hunter2 failed", "login user=ada password=… failed"],
+	["http://x/?password=a;b", "http://x/?password=…"],
+])("hides the password in %s", async (note, shown) => {
+	const device = new TestDevice();
+	await device.send("/a", { note });
+	expect(device.signals.map((signal) => signal[4])).toEqual([[shown]]);
+});

@@ -123,3 +123,21 @@ it.each([
 		expect(device.signals.map((signal) => signal.slice(2, 4))).toEqual([[type, unit]]);
 	},
 );
+
+it("does not take the last part of a compound unit for a name's unit", () => {
+	const compounds = [
+		"ec_uS_cm",
+		"radon_Bq_m3",
+		"density_kg_m3",
+		"price_ct_kWh",
+		"salt_g_kg",
+		"pace_min_km",
+		"torque_ft_lb",
+	];
+	expect(compounds.filter((name) => unitInName(name) !== undefined)).toEqual([]);
+	expect(["distance_min_km", "pm25_ug_m3", "snow_min_cm"].map((name) => unitInName(name))).toEqual([
+		"km",
+		"µg/m³",
+		"cm",
+	]);
+});

@@ -25,18 +25,19 @@ export function knownAttributes(
 
 function attributeOf({ lastSummary, store }: SensorRecord, id: string): KnownAttribute | undefined {
 	const live = store?.get(id);
+	// A value must keep its stated unit unless the reader is known to give that unit to a bare number.
+	const deviceUnit = live === undefined || live.reader.units.settle ? "" : live.meta.deviceUnit;
 	if (live !== undefined && live.ring.length > 0) {
 		const { meta, ring, type } = live;
 		return {
 			type,
 			unit: meta.unit,
-			deviceUnit: meta.deviceUnit,
+			deviceUnit,
 			last: { payload: payloadAt(live, ring.head - 1), timestamp: ring.lastTime },
 		};
 	}
 	const past = lastSummary?.attributes.find(({ attribute_id }) => attribute_id === id);
 	const last = past?.last_value ?? null;
-	if (live !== undefined)
-		return { type: live.type, unit: live.meta.unit, deviceUnit: live.meta.deviceUnit, last };
-	return past && { type: typeOfAttribute(past), unit: past.unit, last };
+	if (live !== undefined) return { type: live.type, unit: live.meta.unit, deviceUnit, last };
+	return past && { type: typeOfAttribute(past), unit: past.unit, deviceUnit, last };
 }

@@ -60,3 +60,7 @@ describe("findTimeAxis", () => {
 		expect(findTimeAxis(record, NOW)).toBeUndefined();
 	});
 });
+
+it.each([20261220143000, "20261220143000"])("reads %j as a local date without separators", (timestamp) => {
+	expect(findTime({ timestamp }, NOW, "message").time).toBe("2026-12-20 14:30:00");
+});

@@ -178,6 +178,12 @@ describe("the same content as a file, by HTTP and by MQTT", () => {
 });
 
 // Releases have stored both results, so neither may change. packages/formats/README.md lists them.
+it("converts a column whose cells state their units, even if one has none", async () => {
+	const cells = ["80 kg", "1000 g", "79.5"];
+	const text = table("time,weight", (ms) => `${iso(ms)},${cells[TIMES.indexOf(ms)]}`);
+	expect(await asFile(text)).toMatchObject([{ unit: "kg", values: [80, 1, 79.5] }]);
+});
+
 describe("content that a file and a message name differently", () => {
 	const summary = (signals: Awaited<ReturnType<typeof asFile>>) =>
 		signals.map(({ id, type, unit, values }) => `${id} ${type} ${unit} ${values[1]}`).join(", ");

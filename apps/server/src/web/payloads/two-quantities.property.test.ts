@@ -154,3 +154,21 @@ it("names the successor of a signal that has mixed several quantities", async ()
 		Wind: "1_measurementValue",
 	});
 });
+
+it.each([
+	["room", [101, 102]],
+	["building", ["A", "B"]],
+	["tank", [1, 2]],
+	["tags", [{ room: "a" }, { room: "b" }]],
+])("keeps records apart that differ in %s", async (key, labels) => {
+	const device = new TestDevice();
+	const reading = (co2) => (key === "tags" ? { fields: { co2 } } : { co2 });
+	await device.send(
+		"/s",
+		labels.map((label, n) => ({ ts: NOW - 9_000, [key]: label, ...reading(500 + n) })),
+	);
+	expect(device.signals.flatMap(([, id, , , values]) => (/co2/.test(id) ? [values] : []))).toEqual([
+		[500],
+		[501],
+	]);
+});

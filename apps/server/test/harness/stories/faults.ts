@@ -52,7 +52,10 @@ function* losses({ all, current, earlier, story }: Omit<Fault, keyof Finding>): 
 	const isNumberAsText = ([round, values]: [number, unknown[]]): boolean =>
 		typeof story.steps[round]!.value === "number" && typeof values[0] === "string";
 	if (isNew(earlier) && [...earlier.values].some(isNumberAsText)) return;
-	const mustStay = !isNew(earlier) && !isMixed(earlier, story);
+	// The upgrade reports a battery whose field fed two signals, and suspends their alarms.
+	const isSplit = (signal: StoredSignal): boolean =>
+		signal.sensorId === earlier.sensorId && `${signal.attributeId}_volts` === earlier.attributeId;
+	const mustStay = !isNew(earlier) && !isMixed(earlier, story) && !all.some(isSplit);
 	let keptNumbers = 0;
 	for (const [round, values] of earlier.values) {
 		const isKept = isDeepStrictEqual(values, current?.values.get(round));
