@@ -152,7 +152,7 @@ it("follows an edit of the formula and a deletion of samples, live and in the pa
 
 it("has no values, and gives the reason, while an input is unshared, relabelled or deleted", async () => {
 	const room = await ben.room(ann);
-	await ben.feed("bens", { temperature: 20 });
+	await ben.feed("bens", { temperature: "20 °C" });
 	await ben.ok("POST", `${room.path}/sensors/bens`);
 	await ben.feed("bens", { temperature: 21 });
 	const formula = await saveFormula(ann, "x", { x: "bens/temperature" }, SLOW);

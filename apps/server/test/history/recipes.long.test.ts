@@ -40,7 +40,7 @@ it("stores a recipe at the first message, and lets the owner preview and correct
 
 	await ann.ok("PUT", `${path}/recipe`, { recipe });
 	await ann.ok("POST", `${path}/data`, body);
-	const unchanged = ["door=ajar", "gap_mm=3mm", "raw=405", "temp=40°C"];
+	const unchanged = ["door=ajar", "gap_mm=3mm", "raw=405", "temp=40"];
 	expect(await lastValues(path)).toEqual(unchanged);
 
 	recipe.columns = {
@@ -67,7 +67,7 @@ it("stores a recipe at the first message, and lets the owner preview and correct
 	expect(await ann.ok("GET", "/api/export?sensors=fridge&format=csv")).toContain("temp [°F]");
 });
 
-it("keeps checking an alarm on a wrongly assumed unit, and asks for its limits once the owner corrects the unit", async () => {
+it("keeps checking an alarm when the device first states the unit of its signal", async () => {
 	const path = `/api/sensors/${encodeURIComponent("hall/climate/hall")}`;
 	const write = (value: number) =>
 		ann.ok(
@@ -75,7 +75,6 @@ it("keeps checking an alarm on a wrongly assumed unit, and asks for its limits o
 			"/write",
 			`hall,domain=climate,entity_id=hall temperature=${value},temperature_unit_str="°F"`,
 		);
-	// This stores the signal as version 1.5 did.
 	await ann.ok("POST", `${path}/data`, { temperature: 68 });
 	const { sensor_id } = (await ann.ok("GET", path)).sensor;
 	const { threshold } = await ann.ok("POST", "/api/me/thresholds", {
@@ -88,14 +87,6 @@ it("keeps checking an alarm on a wrongly assumed unit, and asks for its limits o
 
 	await write(80);
 	await expect.poll(current, WAIT).toMatchObject({ alarm: { value: 80 } });
-	const { misfits, recipe } = await ann.ok("GET", `${path}/recipe`);
-	expect(misfits).toMatchObject([{ field: "temperature", unit: "°F" }]);
-
-	recipe.columns.temperature = { unit: "°F" };
-	const { conversions } = await ann.ok("PUT", `${path}/recipe`, { recipe });
-	expect(conversions).toMatchObject([{ factor: 1, offset: 0, unit: "°F" }]);
-	await expect.poll(current, WAIT).toMatchObject({ status: { reason: "other_unit" } });
-	await ann.ok("PATCH", `/api/me/thresholds/${threshold.id}`, { above: 75 });
 	await write(70);
 	await expect.poll(current, WAIT).toMatchObject({ status: { state: "ok" } });
 	expect((await ann.ok("GET", `${path}/recipe`)).misfits).toEqual([]);
@@ -121,7 +112,14 @@ it("shows messages and misfits only to the owner, without secrets", async () => 
 
 	expect((await (await Caller.user(server)).send("GET", path)).status).toBe(403);
 	const operator = await Caller.operator(server);
-	expect(await operator.ok("GET", path)).toEqual({ recipe, messages: [], misfits: [], offers: [] });
+	expect(await operator.ok("GET", path)).toEqual({
+		recipe,
+		chosen: [],
+		messages: [],
+		misfits: [],
+		offers: [],
+		successors: {},
+	});
 	expect((await operator.ok("POST", `${path}/preview`, { recipe })).signals).toEqual([]);
 
 	const invalid = await ann.send("PUT", path, { recipe: { version: 1, time: { zone: "Mars" } } });

@@ -117,7 +117,7 @@ describe("backup and restore", () => {
 				when relname = 'housekeeping' then 'select upgraded_at is null, confirmed_at from %s'
 				else 'select t::text from only %s t order by 1' end, relname), true, true, '')::text as content
 			from pg_class where relnamespace = 'public'::regnamespace and relkind in ('r', 'S') 
-				and relname not in ('kysely_migration_lock', 'store_identity')
+				and relname not in ('kysely_migration_lock', 'partition_rewrites', 'store_identity')
 			union all select conrelid::regclass || conname, pg_get_constraintdef(oid) from pg_constraint where contype = 'f'
 			union all select tgrelid::regclass || tgname, tgenabled::text from pg_trigger where not tgisinternal`);
 		const files = readdirSync(dataDir, { recursive: true, encoding: "utf8" })

@@ -189,9 +189,9 @@ describe("MQTT devices", () => {
 		const { mapping } = (await map("$['a'][0].f")).body as { mapping: MessageMapping };
 		expect((await map("$.ts")).body).toMatchObject({ error: "signal_already_mapped" });
 		await publish();
-		expect((await server.sensor("mq7"))!.attributes[0]!.last_value).toEqual({
-			payload: 100,
-			timestamp: time,
+		expect((await server.sensor("mq7"))!.attributes[0]).toMatchObject({
+			unit: "°F",
+			last_value: { payload: 212, timestamp: time },
 		});
 		expect(await fields()).toEqual(["$.ts"]);
 		await server.request(`/api/message-mappings/${mapping.id}`, { method: "DELETE" });

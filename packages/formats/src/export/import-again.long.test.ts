@@ -211,7 +211,12 @@ it.each(EXPORT_FORMATS.filter((format) => format !== "parquet"))(
 				const isUndated = UNDATED.has(format);
 				const timeLike = (ms: number): unknown => (GRIDDED.has(format) ? expect.closeTo(ms, 2) : ms);
 				const expected = comparable(stored, isUndated).map((own) =>
-					own.map((signal) => ({ ...signal, times: signal.times.map(timeLike) })),
+					// A bare list of intervals states no unit.
+					own.map((signal) => ({
+						...signal,
+						...(format === "rr" && { unit: null }),
+						times: signal.times.map(timeLike),
+					})),
 				);
 				expect(comparable(signals.map(imported), isUndated)).toEqual(expected);
 				for (const { times } of signals) expect(new Set(times.map(resolved)).size).toBe(times.length);
