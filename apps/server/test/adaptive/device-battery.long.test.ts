@@ -15,7 +15,12 @@ describe("a battery-powered device on a real socket", () => {
 	it("is limited to medium at 25 % and to low at 10 %, and is not limited while charging", async () => {
 		const [id, topic] = ["belt:1", "sensor:belt:1"];
 		const belt = await RawSocket.open(server.socketUrl("vsn=1.0.0"));
-		await belt.ask({ topic, event: "phx_join", payload: { sensor_id: id }, ref: "join" });
+		await belt.ask({
+			topic,
+			event: "phx_join",
+			payload: { sensor_id: id, attributes: { battery: { unit: "%" } } },
+			ref: "join",
+		});
 		const configFor = async (level: string): Promise<BackpressureConfig> => {
 			const isThat = ({ event, payload }: { event: string; payload: unknown }) =>
 				event === "backpressure_config" && (payload as BackpressureConfig).attention_level === level;

@@ -156,7 +156,7 @@ export const MEASUREMENT_CASES: readonly ConformanceCase[] = [
 		async run(t) {
 			const id = t.id();
 			const channel = await t.feed(id);
-			channel.send("data", { data: { temp: 20 } });
+			channel.send("data", { data: { temp: "20 °C" } });
 			const push = channel.push("data", { data: { temp: "warm", humidity: "61 %" } });
 			await expect(push).rejects.toMatchObject({ facts: { reason: "invalid_value", attribute_id: "temp" } });
 			await expect(push).rejects.toThrow('temp expects a number in °C; it was "warm".');

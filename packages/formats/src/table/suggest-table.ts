@@ -269,9 +269,9 @@ function valueColumn(
 	const label = other === undefined && findAttributeType(word.trim()) && word.trim();
 	const origin = head.origins.find((each) => withoutUnit(each.column) === title);
 	const numbers = filterIfMajority(cells, (cell) => number(cell) !== undefined);
-	const inCells = new Set(
-		numbers?.flatMap((cell) => (Number.isNaN(number(cell)) ? [] : (unitInCell(cell) ?? []))),
-	);
+	const cellUnits = numbers?.filter((cell) => !Number.isNaN(number(cell))).map(unitInCell) ?? [];
+	const withUnit = cellUnits.filter((each) => each !== undefined);
+	const inCells = new Set(withUnit.length > cellUnits.length / 2 ? withUnit : []);
 	const stated = head.unit === "counts" || mayBeVoltage(title) ? head.unit : null;
 	// Cells in other units are converted to the first one.
 	const shared = areConvertible([...inCells]) ? [...inCells][0] : undefined;

@@ -92,7 +92,7 @@ const OTHER_JSON: Record<string, string> = {
 	rooms: "configuration",
 	sensor_attribute_chunks: "j",
 	sensor_grants: "terms stops",
-	sensor_recipes: "recipe",
+	sensor_recipes: "recipe chosen sources successors",
 	sensor_types: "attributes",
 	sensors: "configuration replay",
 	simulator_battery_states: "state",

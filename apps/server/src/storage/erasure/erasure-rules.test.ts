@@ -20,7 +20,7 @@ const DELETED_WITH_ROW: Record<string, string> = {
 	blob_refs: "name",
 	connector_sensor_types: "sensor_type",
 	connectors: "external_id connector_type",
-	sensor_recipes: "recipe",
+	sensor_recipes: "recipe chosen sources successors",
 	formulas: "name expression unit",
 	given_names: "attribute_id color unit attribute_type",
 	guests: "id name devices former_names key_hashes network_hash replaced_key_hashes restricted_to",

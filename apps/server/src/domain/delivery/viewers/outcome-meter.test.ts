@@ -53,7 +53,7 @@ describe("OutcomeMeter", () => {
 
 	it("ignores delays caused by a device's battery or by a load override", () => {
 		const flat = { length: 1, head: 1, valueAt: (_position: number, component: number) => [9, 0][component] };
-		store = { battery: { ring: flat } } as unknown as AttributeStore;
+		store = { battery: { ring: flat, unit: "%" } } as unknown as AttributeStore;
 		send(2_000);
 		expect(meter.minute().ageHighP95Ms).toBe(0);
 		store = null;

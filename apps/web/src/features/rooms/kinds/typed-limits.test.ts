@@ -12,11 +12,11 @@ const upTo = (high: number | null, unit: string | null = null) => ({ low: null, 
 
 it("accepts limits in the display unit and converts them for other users", () => {
 	setReader({ ...EUROPEAN, temperature: "°F" });
-	expect(typedLimits(upTo(25), unitsOf("temperature"))).toEqual(upTo(77));
-	const saved = savedLimits(upTo(77), unitsOf("temperature"));
+	expect(typedLimits(upTo(25), unitsOf("temperature", "°C"))).toEqual(upTo(77));
+	const saved = savedLimits(upTo(77), unitsOf("temperature", "°C"));
 	expect(saved).toEqual(upTo(77, "°F"));
 	setReader(EUROPEAN);
-	expect(typedLimits(saved, unitsOf("temperature"))).toEqual(upTo(25));
+	expect(typedLimits(saved, unitsOf("temperature", "°C"))).toEqual(upTo(25));
 });
 
 it("handles map speeds and device-specific units", () => {
@@ -30,5 +30,5 @@ it("handles map speeds and device-specific units", () => {
 it("preserves a unit that matches no signal, and saves no unit without limits", () => {
 	expect(typedLimits(upTo(77, "°F"), tileUnits(undefined))).toEqual(upTo(77, "°F"));
 	expect(typedLimits(upTo(77, "°F"), unitsOf("heartrate"))).toEqual(upTo(77, "°F"));
-	expect(savedLimits(upTo(null), unitsOf("temperature"))).toEqual(upTo(null));
+	expect(savedLimits(upTo(null), unitsOf("temperature", "°C"))).toEqual(upTo(null));
 });
