@@ -19,7 +19,7 @@ function loggerFile(day: number) {
 	};
 }
 
-const columnOf = (page: Page, name: string): Locator => page.getByRole("group", { name });
+const columnOf = (page: Page, name: string): Locator => page.getByRole("dialog").getByRole("group", { name });
 
 async function enter(column: Locator, label: string, text: string): Promise<void> {
 	await column.getByLabel(label).fill(text);
