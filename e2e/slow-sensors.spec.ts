@@ -13,7 +13,7 @@ test("slow sensors and switches show their last value, its age and the last hour
 	const last = Date.now();
 	for (const [index, temperature] of [18, 19, 23, 22, 21.5].entries()) {
 		const timestamp = last - (4 - index) * 30 * MINUTE_MS;
-		await platform.api("/api/sensors/shed/data", "POST", { timestamp, temperature });
+		await platform.api("/api/sensors/shed/data", "POST", { timestamp, temperature: `${temperature} °C` });
 		await platform.api("/api/sensors/pump/data", "POST", { timestamp, state: index % 2 ? "OFF" : "ON" });
 	}
 	const { room } = await platform.api<{ room: { id: string } }>("/api/rooms", "POST", { name: "Garden" });
