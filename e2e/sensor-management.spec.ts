@@ -44,13 +44,14 @@ test("a sensor can be given a colour and an axis range, starred and hidden", asy
 });
 
 test("samples are deleted after confirmation and can be restored", async ({ page, device, platform }) => {
-	const sensor = await device({ ...ORANGERY, id: "larder", name: "Larder" });
+	const sensor = await device({ ...ORANGERY, id: "root-store", name: "Root store" });
 	for (let i = 0; i < 100; i++) sensor.record("temperature", i, Date.now() - 20_000 + i * 100);
 	sensor.stream.flush();
 	const stored = async () =>
-		(await platform.api<{ samples: number }>("/api/sensors/larder/attributes/temperature/history")).samples;
+		(await platform.api<{ samples: number }>("/api/sensors/root-store/attributes/temperature/history"))
+			.samples;
 	await expect.poll(() => stored().catch(() => 0)).toBe(100);
-	await page.goto("/sensors/larder");
+	await page.goto("/sensors/root-store");
 	await page.getByTestId("sensor-care").click();
 	await page.getByText("Delete samples").click();
 	await page.getByTestId("stretch").selectOption("all");

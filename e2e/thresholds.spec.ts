@@ -297,7 +297,7 @@ test("a late alarm names the time of its sample, and can be edited while its sen
 }) => {
 	const signal = { sensor_id: "freezer", attribute_id: "temperature" };
 	const send = (temperature: number, timestamp: number) =>
-		platform.api("/api/sensors/freezer/data", "POST", { temperature, timestamp });
+		platform.api("/api/sensors/freezer/data", "POST", { temperature: `${temperature} °C`, timestamp });
 	const now = Date.now();
 	await send(-20, now);
 	await platform.api("/api/me/thresholds", "POST", { ...signal, above: -10, offline: false });

@@ -138,7 +138,8 @@ test("a wall display marks old values, and recovers from a restart and an upgrad
 	page,
 	platform,
 }) => {
-	const send = (temperature) => platform.api("/api/sensors/hall/data", "POST", { temperature });
+	const send = (temperature) =>
+		platform.api("/api/sensors/hall/data", "POST", { temperature: `${temperature} °C` });
 	await send(20.5);
 	await page.goto("/sensors/hall?wall=1");
 	await expect(reading(page, "temperature")).toHaveText("20.5 °C");
