@@ -104,7 +104,7 @@ test("the Alarms page offers conditions by signal type, and edits, mutes and del
 	platform,
 }) => {
 	const send = (data: object) => platform.api("/api/sensors/shed/data", "POST", data);
-	await send({ battery: 80, door: "closed" });
+	await send({ battery: "80 %", door: "closed" });
 	await page.goto("/settings");
 	await page.keyboard.press("Control+k");
 	await page.getByTestId("palette-input").fill("Alarms");
