@@ -1,3 +1,5 @@
+import { partitionPoint } from "./partition-point.ts";
+
 /**
  * The evidence for an offset: the device's send times, a constant delay or a future date, or the owner's confirmation of
  * an inferred offset.
@@ -86,7 +88,9 @@ export class ClockMap {
 
 	/** Returns the server time of a sample. */
 	toServer(deviceMs: number): number {
-		return serverTime(this.#pieces.findLast(({ from }) => from <= deviceMs) ?? this.#pieces[0]!, deviceMs);
+		const pieces = this.#pieces;
+		const started = partitionPoint(pieces.length, (index) => pieces[index]!.from <= deviceMs);
+		return serverTime(pieces[Math.max(0, started - 1)]!, deviceMs);
 	}
 
 	/** Returns the time that the device's clock showed at a server time. To find samples, use {@link spans}. */

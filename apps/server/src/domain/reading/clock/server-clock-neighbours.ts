@@ -9,7 +9,7 @@ import {
 	type TimeRange,
 } from "../signal.ts";
 import type { ServerTimes } from "./server-clock-overview.ts";
-import { type DeviceExtent, spansOf } from "./server-ranges.ts";
+import type { DeviceExtent, DeviceSignal } from "./server-ranges.ts";
 
 type Outage = NonNullable<Overview["outages"]>[number];
 
@@ -70,26 +70,18 @@ export async function readNeighbours(
 	};
 }
 
-/** Returns the outages during an overview and its neighbours. */
+/** Returns the outages during an overview and its neighbours. They are stored in server time, so one read covers all periods. */
 export async function readOutages(
-	device: Signal,
+	device: DeviceSignal,
 	{ readable, timeline }: ServerTimes,
 	overview: Overview,
 ): Promise<Outage[]> {
-	const { dt, from, t0, to } = overview;
-	const found: Outage[] = [];
-	const spans = dt.length === 0 ? [] : spansOf(timeline, { from: t0, to: Math.max(to, t0 + dt.at(-1)!) });
-	for (const { device: range, offsetMs } of spans) {
-		const part = { ...overview, ...range, t0: range.from, dt: [0], clock_offset_ms: offsetMs };
-		const { outages = [] } = await device.neighbours(part, { ...FEW, neighbours: false, outages: true });
-		for (const each of outages)
-			if (each.reason !== "not shared")
-				found.push({ ...each, from: each.from + offsetMs, to: each.to + offsetMs });
-	}
+	const { from, to } = overview;
+	const granted = mergeRanges(device.readable.flatMap((range) => timeline.toServerRanges(range)));
+	const options = { ...FEW, neighbours: false, outages: true };
+	const { outages = [] } = await device.neighbours(overview, options, granted);
 	return [
 		...subtractRanges([{ from, to }], readable).map((range): Outage => ({ ...range, reason: "not shared" })),
-		...[...Map.groupBy(found, ({ reason }) => reason)].flatMap(([reason, ranges]) =>
-			mergeRanges(ranges).map((range) => ({ ...range, reason })),
-		),
+		...outages.filter(({ reason }) => reason !== "not shared"),
 	].sort((a, b) => a.from - b.from);
 }

@@ -23,6 +23,9 @@ const NO_RANGE: TimeRange = { from: ALL_TIME.to, to: ALL_TIME.to };
 /** A larger jump of the clock would look like a gap in device time, or hide one. In ms. */
 const MAX_JOINED_MS = 250;
 
+/** Each run takes its own queries. Beyond this number of runs, a jump that is too small for the plot divides none. */
+const MAX_RUNS = 16;
+
 /** Reads the overview of a range of server time from a signal with device times. */
 export async function readOverview(
 	device: Signal,
@@ -31,7 +34,9 @@ export async function readOverview(
 	options: OverviewOptions,
 ): Promise<Overview> {
 	const { maxPoints } = options;
-	const runs = runsOf(spansOf(timeline, { from, to }), Math.min(MAX_JOINED_MS, (to - from) / maxPoints));
+	const [spans, pointMs] = [spansOf(timeline, { from, to }), (to - from) / maxPoints];
+	const exact = runsOf(spans, Math.min(MAX_JOINED_MS, pointMs));
+	const runs = exact.length > MAX_RUNS ? runsOf(spans, pointMs) : exact;
 	const parts: Overview[] = [];
 	for (const run of runs.length > 0 ? runs : [NO_RANGE]) parts.push(await device.overview(run, options));
 	// The length of a run does not show how many samples it has, so the points are shared only afterwards.
@@ -49,8 +54,11 @@ export async function readOverview(
 		.sort((a, b) => a.time - b.time);
 	const ownGaps = filled.flatMap(({ gaps }, part) =>
 		gaps
-			.map((gap) => ({ ...gap, from: timeline.toServer(gap.from), to: timeline.toServer(gap.to) }))
-			.filter((gap) => gap.from < gap.to)
+			.flatMap((gap) => {
+				const [start, end] = [timeline.toServer(gap.from), timeline.toServer(gap.to)];
+				// A step that consists mostly of a jump of the clock is no gap.
+				return 2 * (end - start) > gap.to - gap.from ? { ...gap, from: start, to: end } : [];
+			})
 			.filter((gap) => times.every((other, index) => index === part || !hasTimeWithin(other, gap))),
 	);
 	return {

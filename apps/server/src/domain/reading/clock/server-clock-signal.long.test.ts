@@ -1,6 +1,6 @@
 import { ClockMap, type ClockPeriod, DAY_MS, HOUR_MS, MINUTE_MS } from "@sensocto/protocol";
 import { type Rng, withSeed } from "@sensocto/testkit";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { HistoryReader } from "../../../storage/history/read/history-reader.ts";
 import { RunningHistory } from "../../../storage/history/testing/running-history.ts";
 import { timesOf } from "../computed/last-sample.ts";
@@ -147,4 +147,29 @@ it("has a gap only where the samples pause, and not where the clock was set", as
 		expect(await gapsOf(steady, range)).toEqual([]);
 		expect(await gapsOf(paused, range)).toEqual([pause]);
 	}
+});
+
+it("plots the samples of 500 periods with a few reads, and without gaps", async () => {
+	const periods = Array.from(
+		{ length: 500 },
+		(_, index): ClockPeriod => ({
+			from: START + index * HOUR_MS,
+			offset_ms: -index * MINUTE_MS,
+			source: "measured",
+		}),
+	);
+	const timeline = new ClockMap(periods, START + 500 * HOUR_MS);
+	const times = Array.from({ length: 1_440 }, (_, index) => START + 200 * HOUR_MS + 10_000 * index);
+	const signal = await open(
+		times.map((time) => timeline.toDevice(time)),
+		timeline,
+	);
+	const methods = ["overview", "neighbours", "extent"] as const;
+	const reads = methods.map((method) => vi.spyOn(HistorySignal.prototype, method));
+	onTestFinished(() => void vi.restoreAllMocks());
+	const overview = await signal.overview({ from: START, to: START + 500 * HOUR_MS }, POINTS);
+	const around = await signal.neighbours(overview, { ...POINTS, neighbours: true, outages: true });
+	expect(await signal.extent()).toEqual({ from: times[0], to: times.at(-1) });
+	expect([timesOf(around), around.gaps]).toEqual([times, []]);
+	expect(reads.flatMap(({ mock }) => mock.calls).length).toBeLessThan(10);
 });

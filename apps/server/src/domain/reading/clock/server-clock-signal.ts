@@ -14,12 +14,7 @@ import { mergePages } from "./merge-pages.ts";
 import { ServerClockMinutes } from "./server-clock-minutes.ts";
 import { readNeighbours, readOutages } from "./server-clock-neighbours.ts";
 import { readOverview } from "./server-clock-overview.ts";
-import { serverEnds, serverExtent, serverRanges, spansOf } from "./server-ranges.ts";
-
-/** A signal with device times, whose extent can be limited to a range. */
-export interface DeviceSignal extends Signal {
-	extent(within?: TimeRange): Promise<TimeRange | null>;
-}
+import { type DeviceSignal, serverEnds, serverExtent, serverRanges, spansOf } from "./server-ranges.ts";
 
 /** Presents a device's signal on the server's clock. The signal below it checks the permissions, in device time. */
 export class ServerClockSignal implements Signal {

@@ -20,7 +20,7 @@ import { gapMs, type StoredSeries } from "../../../storage/history/read/stored-s
 type Outage = NonNullable<HistoryResponse["outages"]>[number];
 
 interface SurroundingsQuery {
-	/** The times that the caller may read, in device time and in order. */
+	/** The times that the caller may read, on the response's clock and in order. */
 	readonly readable: readonly TimeRange[];
 	readonly maxPoints: number;
 	readonly neighbours: boolean;
