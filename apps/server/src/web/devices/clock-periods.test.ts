@@ -65,6 +65,25 @@ describe("measured offsets", () => {
 		expect(device.periods).toEqual([]);
 	});
 
+	it.each([
+		[1, 0],
+		[40, 80],
+		[10, 80],
+		[300, 320],
+		[120, null],
+	])(
+		"give a correct clock no periods with a delay of %d ms and a round trip of %s",
+		async (delayMs, rttMs) => {
+			const device = await Device.start(0);
+			device.rig.rttMs = rttMs;
+			for (let turn = 0; turn < 50; turn++) {
+				await device.ping(1, delayMs);
+				await device.measure(1, 2_000, delayMs);
+			}
+			expect(device.periods).toEqual([]);
+		},
+	);
+
 	it.each([800, -800, HOUR_MS, -400 * DAY_MS])(
 		"keep the past of a clock that is %d ms ahead and is set",
 		async (aheadMs) => {

@@ -151,6 +151,8 @@ export class DeviceTiming {
 		// Send times can wait behind frames, or for a deferred read. The frames then have the smaller delay.
 		const haveWaited = ms > this.clock.offsetMs + SEND_TIME_SLACK_MS && !wasSetBack;
 		const isExplained = ms >= -RESOLUTION_MS && ms <= SEND_TIME_SLACK_MS + halfMs;
+		// Without a round trip, as with long polling, a slow network looks like a slow clock.
+		const mayBeDelayed = isProvisional || this.#rttMs === null;
 		const offsetMs = haveWaited ? this.offset!.offsetMs : ms - (this.#rttMs ?? 0) / 2;
 		return {
 			at,
@@ -159,7 +161,7 @@ export class DeviceTiming {
 			offsetMs: isExplained ? 0 : offsetMs,
 			uncertaintyMs: RESOLUTION_MS + halfMs,
 			// A congested network adds its whole delay to the send times.
-			maxDelayMs: this.#lastRttMs - 2 * halfMs + (isProvisional ? INFERRED_MS : 0),
+			maxDelayMs: this.#lastRttMs - 2 * halfMs + (mayBeDelayed ? INFERRED_MS : 0),
 			since: isSettling ? sendTimes.since : at,
 		};
 	}
