@@ -1,4 +1,4 @@
-import { type AttributeSummary, ListenerSet, MINUTE_MS } from "@sensocto/protocol";
+import { type AttributeSummary, ClockMap, ListenerSet, MINUTE_MS } from "@sensocto/protocol";
 import { Ref, type Scope, Supervisor } from "@sensocto/supervision";
 import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
 import type { DatabasePart } from "../../infrastructure/database/part.ts";
@@ -123,8 +123,9 @@ export function formulasPart(
 	sources.onRestart(resetReaders);
 	imports.sampleListeners.add(resetReaders);
 	sources.onDeleted((deleted) => {
+		const timeline = new ClockMap(registry.lookup(deleted.sensorId)?.clockPeriods ?? [], clock.now());
 		for (const formula of store.reading(deleted.sensorId))
-			for (const results of affectedResults(formula, deleted)) deletionListeners.emit(results);
+			for (const results of affectedResults(formula, deleted, timeline)) deletionListeners.emit(results);
 	});
 	ownership.onPurged((sensorId) => store.forget(sensorId));
 	accounts.onGone((personId) => store.release(personId));

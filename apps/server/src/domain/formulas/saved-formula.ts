@@ -1,4 +1,5 @@
 import { Formula } from "@sensocto/formulas";
+import type { ClockMap } from "@sensocto/protocol";
 import { throwForCaller } from "../reading/computed/expression-error.ts";
 import type { DeletedSamples } from "../sensor-index/sources.ts";
 
@@ -80,20 +81,28 @@ export function resultRateHz(definition: Definition): number | null {
 	return everyMs === null ? lead.rateHz! : Math.min(lead.rateHz!, 1_000 / everyMs);
 }
 
-/** Returns the ranges of a formula's results that depend on deleted samples, one for each affected input. */
-export function affectedResults(formula: SavedFormula, deleted: DeletedSamples): DeletedSamples[] {
-	const { attributeId, derivedIds, sensorId } = deleted;
-	const hasOneClock = inputSensorIds(formula).length === 1;
-	const shiftMs = hasOneClock ? 0 : deleted.offsetMs;
+/**
+ * Returns the ranges of a formula's results that depend on deleted samples.
+ *
+ * @param timeline The clock of the samples' sensor. The results are on the server's.
+ */
+export function affectedResults(
+	formula: SavedFormula,
+	{ attributeId, derivedIds, fromMs, sensorId, toMs }: DeletedSamples,
+	timeline: ClockMap,
+): DeletedSamples[] {
+	const ranges = timeline.toServerRanges({ from: fromMs, to: toMs });
 	const isAffected = (input: SavedInput): boolean =>
 		input.sensorId === sensorId &&
 		[attributeId ?? input.attributeId, ...derivedIds].includes(input.attributeId);
-	return formula.inputs.filter(isAffected).map(({ name }) => ({
-		sensorId: formula.sensorId,
-		attributeId: null,
-		derivedIds: [],
-		fromMs: deleted.fromMs + shiftMs,
-		toMs: deleted.toMs + shiftMs + compile(formula).lookBackMs(name),
-		offsetMs: deleted.offsetMs - shiftMs,
-	}));
+	return formula.inputs.filter(isAffected).flatMap(({ name }) =>
+		ranges.map(({ from, to }) => ({
+			sensorId: formula.sensorId,
+			attributeId: null,
+			derivedIds: [],
+			fromMs: from,
+			toMs: to + compile(formula).lookBackMs(name),
+			offsetMs: 0,
+		})),
+	);
 }
