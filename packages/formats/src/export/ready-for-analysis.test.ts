@@ -122,6 +122,12 @@ describe("an amplifier whose crystal is off", () => {
 		expect(JSON.parse(file("01Fz_physio.json")).SamplingFrequency).toBeCloseTo(250.2, 4);
 	});
 
+	it.each([409.5, 409.6, 409.7])("has the nominal 409.6 Hz if it samples at %d Hz", async (trueHz) => {
+		const own = range(15_000).map((k) => START + (1_000 * k) / trueHz);
+		const { channels } = await edfOf(channel("Fz", range(15_000), { times: own, rateHz: 409.6 }));
+		expect(channels[0]!.rateHz).toBeCloseTo(409.6, 9);
+	});
+
 	it("averages the jitter of timestamps around a marker", async () => {
 		const jittered = times.map((ms, k) => ms + 1.9 * Math.sin(k * k));
 		const { annotations } = await edfOf(

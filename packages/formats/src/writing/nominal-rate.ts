@@ -62,7 +62,9 @@ function ratesOf(lead: Sampling): AmplifierRates | undefined {
 
 /** Returns the nominal rate near a rate. An import stores the measured rate of a table, so the customary rates come first. */
 function nominalRateOf(hz: number, { signal }: Sampling): number | undefined {
-	const candidates = [2 ** Math.round(Math.log2(hz)), 125, Number(hz.toPrecision(2)), signal.rateHz ?? 0];
+	// A watch crystal's 409.6 Hz are within the limit of 410 Hz, and must come before it.
+	const binary = [1, 10].map((factor) => 2 ** Math.round(Math.log2(factor * hz)) / factor);
+	const candidates = [...binary, 125, Number(hz.toPrecision(2)), signal.rateHz ?? 0];
 	// A rate that is off by exactly the limit must pass, whatever its rounding.
 	return candidates.find((each) => Math.abs(hz / each - 1) < 1.001 * MAX_DEVIATION);
 }
