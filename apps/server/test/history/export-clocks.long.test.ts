@@ -88,6 +88,14 @@ describe("a device whose clock is an hour behind", () => {
 		expect(Math.abs(Date.parse(from!) - samples[0]![0])).toBeLessThan(TOLERANCE_MS);
 	});
 
+	it.each(["csv", "parquet", "events"])("rejects an empty %s table only on request", async (format) => {
+		const query = `sensors=slow&clock=server&format=${format}`;
+		const range = `from=${peakMs - HOUR_MS}&to=${peakMs - HOUR_MS + 5_000}`;
+		expect((await ann.send("HEAD", `/api/export?${query}&${range}`)).status).toBe(200);
+		expect(await rejection(`${query}&${range}&empty=reject`)).toMatch(/^422 .*has no samples/);
+		expect((await ann.send("HEAD", `/api/export?${query}&empty=reject`)).status).toBe(200);
+	});
+
 	it("is limited to a recording's times", async () => {
 		const [from, to] = [peakMs - 550, peakMs + 550].map((ms) => new Date(ms).toISOString());
 		const { recording } = await ann.ok("POST", "/api/recordings", {

@@ -1,4 +1,4 @@
-import { cannotExport } from "@sensocto/formats";
+import { cannotExport, type ExportedSignal } from "@sensocto/formats";
 import { type ClockName, phrase, type SensoctoError } from "@sensocto/protocol";
 import { firstTime, type Signal, type TimeRange } from "../reading/signal.ts";
 import type { OpenedSensor } from "../reading/signal-opener.ts";
@@ -12,6 +12,13 @@ export async function extentOf(signals: readonly Signal[]): Promise<TimeRange | 
 	}
 	if (extents.length === 0) return undefined;
 	return { from: Math.min(...extents.map(({ from }) => from)), to: Math.max(...extents.map(({ to }) => to)) };
+}
+
+/** Returns whether any signal of a file has a sample. */
+export async function hasRows(signals: readonly ExportedSignal[]): Promise<boolean> {
+	for (const signal of signals)
+		for await (const { times } of signal.read()) if (times.length > 0) return true;
+	return false;
 }
 
 /** Creates the error for sensors without a readable sample. */

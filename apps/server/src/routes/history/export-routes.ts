@@ -48,6 +48,12 @@ const querystring = z.object({
 			"Limits the export to a recording or session, and applies the clock offsets that it has stored.",
 		),
 	shared_only: sharedOnly,
+	empty: z
+		.enum(["allow", "reject"])
+		.default("allow")
+		.describe(
+			"Whether a table may have only its header. With `reject`, the error names the times of the stored samples.",
+		),
 	beats: z
 		.enum(["corrected", "stored"])
 		.default("corrected")
@@ -122,6 +128,7 @@ export async function exportRoutes(app: TypedApp, exports: Exports, access: Reco
 				origin: originOf(query),
 				isCorrected: query.beats === "corrected",
 				keepsDetails: query.details === "keep",
+				rejectsEmpty: query.empty === "reject",
 				isCheck: method === "HEAD",
 				abort: untilClosed(reply),
 			});

@@ -112,6 +112,7 @@ async function save(close: () => void): Promise<void> {
 	if (range === undefined) return;
 	const table = isAligned ? { stepMs, origin, marker, elapsed: rows } : undefined;
 	const query = exportQuery({ sensorIds, format, lanes, attribute, appliesFilters, range, table });
+	query.set("empty", "reject");
 	if (format === "bids" && keepsDetails) query.set("details", "keep");
 	if (recording !== undefined && chosenPeriod === "shown") query.set("recording", recording.id);
 	isBusy = true;
