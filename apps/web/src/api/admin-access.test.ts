@@ -10,6 +10,7 @@ it("requests admin access only for the opened sensor, and only while it is open"
 		"/api/sensors/a%20b/extent?x=1&shared_only=false",
 		"/api/export?sensors=a+b&shared_only=false",
 	]);
+	expect(withAdminAccess("/api/export?sensors=a+b&sensors=")).toContain("shared_only=false");
 	expect(others.map(withAdminAccess)).toEqual(others);
 	close();
 	expect(own.map(withAdminAccess)).toEqual(own);

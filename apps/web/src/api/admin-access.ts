@@ -15,7 +15,7 @@ export function withAdminAccess(path: string): string {
 	const [route = "", query] = path.split("?");
 	const isAboutSensor =
 		route === "/api/export"
-			? new URLSearchParams(query).getAll("sensors").join() === openedId
+			? new URLSearchParams(query).getAll("sensors").filter(Boolean).join() === openedId
 			: `${route}/`.startsWith(`/api/sensors/${encodeURIComponent(openedId)}/`);
 	return isAboutSensor ? `${path}${query === undefined ? "?" : "&"}shared_only=false` : path;
 }
