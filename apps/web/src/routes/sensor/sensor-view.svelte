@@ -50,7 +50,8 @@ const sensor = $derived(view.find(id));
 const known = $derived(Boolean(sensor));
 const formulaId = $derived(sensor?.formula_id);
 const isEmpty = $derived(sensor?.attributes.length === 0);
-const permissions = $derived(known ? requestPermissions(id) : undefined);
+// A request reads the language. Repeating it would close the open dialogs.
+const permissions = $derived(known ? untrack(() => requestPermissions(id)) : undefined);
 const title = $derived(sensor?.sensor_name ?? "Sensor");
 const sub = $derived.by(() => {
 	if (!sensor) return "";
