@@ -3,7 +3,7 @@ import { type Channel, SensoctoSocket } from "@sensocto/client";
 /** Number of send times per setting of the clock. The fastest of them determines the measured offset. */
 const PINGS = 30;
 
-/** A device whose clock may be wrong, and which tells the server its send times. */
+/** A device whose clock may be wrong, and which reports its send times. */
 export class TimedDevice {
 	readonly #socket: SensoctoSocket;
 	readonly #channel: Channel;

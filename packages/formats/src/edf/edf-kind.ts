@@ -1,4 +1,4 @@
-/** What distinguishes EDF+ from BDF+, its variant with 24 bits. */
+/** The differences between EDF+ and BDF+, its variant with 24 bits. */
 export interface EdfKind {
 	readonly name: "EDF" | "BDF";
 	/** Bytes per sample. */

@@ -27,7 +27,7 @@ export async function notesOf(
 				const atMs = inFile(at);
 				const note = notes.get(id) ?? {
 					atMs,
-					// The duration holds even if the clock was set meanwhile.
+					// The duration stays the same even if the clock was set meanwhile.
 					untilMs: data.until === undefined ? null : atMs + (data.until - at),
 					text: data.text ?? "marked",
 					author: authorLabel(author),

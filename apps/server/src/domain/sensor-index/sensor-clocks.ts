@@ -41,7 +41,7 @@ export class SensorClocks {
 		return rows.flatMap(({ clock, external_id }) => this.adopt(external_id, clock!) ?? []);
 	}
 
-	/** Takes over a version unless the known one is newer. Returns the sensor's record if that has changed. */
+	/** Applies a version unless the known one is newer. Returns the sensor's record if that has changed. */
 	adopt(sensorId: string, clock: StoredClock): SensorRecord | undefined {
 		if (!isNewer(clock, this.#bySensor.get(sensorId))) return undefined;
 		this.#bySensor.set(sensorId, clock);

@@ -40,7 +40,7 @@ export class EditClock {
 		});
 	}
 
-	/** Returns what the device's clock showed at a time. */
+	/** Converts a time of the request to the device's clock. */
 	toDevice(time: number): number {
 		return isOpenEnd(time) ? time : this.#timeline.toDevice(time);
 	}

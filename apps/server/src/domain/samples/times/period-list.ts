@@ -20,7 +20,7 @@ const DRIFT = { typical: 20e-6, max: 200e-6 } as const;
 /** Two periods of drift become one if no sample moves by more than this, in ms. */
 const SAME_DRIFT_MS = 2.5;
 
-/** What a device's frames and send times show about its clock. Times are the server's, in ms. */
+/** An estimate of a clock's offset from frames or send times. Times are the server's, in ms. */
 export interface ClockEvidence {
 	readonly offsetMs: number;
 	/** The true offset may differ by this much, and may be smaller by a further `maxDelayMs`. */
@@ -34,7 +34,7 @@ export interface ClockEvidence {
 	readonly firstDeviceMs?: number;
 }
 
-/** What is known about a clock apart from its periods. */
+/** The earlier samples and evidence of a clock. */
 export interface ClockPast {
 	/** Whether the sensor has samples from before `since`. Without periods, their clock counts as correct. */
 	readonly hasSamples: boolean;
