@@ -106,9 +106,9 @@ function paceOfArrivals(times: Float64Array): EvenPace | null {
 	// The size of each loss has the error of the previous estimate.
 	for (let round = 0; round < REFINEMENTS; round++)
 		fit = withoutLosses(times, ends, 1_000 / rateOf(fit.segments), arrivalMs);
-	const { losses, segments } = fit;
+	const { creepMs, losses, segments } = fit;
 	const maxLosses = ends.length < MIN_ARRIVALS_WITH_LOSS ? 0 : MAX_LOSS_SHARE * ends.length;
-	if (losses > maxLosses) return null;
+	if (losses > maxLosses || creepMs > MAX_DEVIATION * arrivalMs * ends.length) return null;
 	const rateHz = rateOf(segments);
 	if (!isSteady(segments, rateHz)) return null;
 	if (wanderMs(delaysOf(times, ends, 1_000 / rateHz)) > MAX_WANDER * arrivalMs) return null;
@@ -143,18 +143,22 @@ function packetEnds(times: Float64Array, minMs: number): number[] {
 /**
  * Returns the segments between arrivals without jitter, losses and pauses, and the number of losses and pauses. A late
  * packet is followed by early ones, so it does not raise the lowest delay of the next arrivals. A loss delays them all.
+ * `creepMs` is the lost time that no long interval explains, because the signal was slower for a while.
  */
 function withoutLosses(
 	times: Float64Array,
 	ends: readonly number[],
 	stepMs: number,
 	arrivalMs: number,
-): { segments: Segment[]; losses: number } {
+): { segments: Segment[]; losses: number; creepMs: number } {
 	const measured = delaysOf(times, ends, stepMs);
 	const delays = [measured[0]!];
 	let lostMs = 0;
 	let losses = 0;
+	let abruptMs = 0;
 	for (let at = 1; at < ends.length; at++) {
+		const jumpMs = measured[at]! - measured[at - 1]!;
+		if (jumpMs > arrivalMs / 2) abruptMs += jumpMs;
 		const riseMs = lowestFrom(measured, at) - lostMs - Math.min(...delays.slice(-CATCH_UP));
 		if (riseMs > MIN_LOSS * arrivalMs) {
 			lostMs += riseMs;
@@ -166,7 +170,7 @@ function withoutLosses(
 		const samples = end - ends[at]!;
 		return { samples, ms: samples * stepMs + lowestFrom(delays, at + 1) - lowestFrom(delays, at) };
 	});
-	return { segments, losses };
+	return { segments, losses, creepMs: lostMs - abruptMs };
 }
 
 /** Returns how late each packet is on an even clock. */

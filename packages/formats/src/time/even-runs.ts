@@ -21,7 +21,7 @@ const CATCH_UP = { ms: 2_500, minSamples: 16, maxSamples: 4_096 } as const;
 /** A slow signal is even if this share of its intervals is within the tolerance of their median. These are guesses. */
 const SLOW = { minShare: 0.8, tolerance: 0.25 } as const;
 
-/** Divides ascending times in ms at their losses. Jitter is no loss. Returns null for an irregular signal. */
+/** Divides ascending times in ms at their losses. Jitter is not a loss. Returns null for an irregular signal. */
 export function evenRuns(times: Float64Array, declaredHz: number | null): EvenRuns | null {
 	const rate = evenRate(times, declaredHz);
 	if (typeof rate === "number") return { rateHz: rate, runs: [{ from: 0, to: times.length }] };

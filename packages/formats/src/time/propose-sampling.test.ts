@@ -1,5 +1,6 @@
 import { type SeededRng, withSeed } from "@sensocto/testkit";
 import { expect, it } from "vitest";
+import { measuredRateHz } from "./measured-rate.ts";
 import { proposeSampling } from "./propose-sampling.ts";
 
 const START_MS = Date.UTC(2025, 0);
@@ -100,4 +101,17 @@ it("uses the declared rate, or else a default gap, until there are enough sample
 			130,
 		).rateHz,
 	).toBe(100);
+});
+
+it("does not count a slower phase of a heart as lost beats", () => {
+	const times = timesOf(740, (beat) => (beat > 210 && beat < 590 ? 940 + 110 * Math.sin(0.6 * beat) : 857));
+	expect(proposeSampling(times).rateHz).toBeNull();
+	expect(measuredRateHz(times)).toBeCloseTo((1_000 * 739) / (times.at(-1)! - times[0]!), 2);
+});
+
+it.each([100, 1_100])("follows a device that has slowed down from %d ms after three intervals", (ms) => {
+	const proposal = (slow: number) =>
+		proposeSampling(timesOf(8_000 + slow, (at) => (at < 8_000 ? ms : 12_000)));
+	expect(proposal(2)).toEqual(proposal(0));
+	expect(proposal(3)).toEqual({ maxGapS: 30, rateHz: null });
 });

@@ -38,7 +38,7 @@ const OUTAGE_SHARE = 0.0025;
 /** Of this many intervals or more, at least the longest one counts as an outage. This is a guess. */
 const MIN_INTERVALS_WITH_OUTAGE = 20;
 
-/** The factor by which a gap exceeds the longest interval that is no outage. */
+/** The factor by which a gap exceeds the longest interval that is not an outage. */
 const MARGIN = 2;
 
 /**
@@ -55,8 +55,12 @@ const MARGIN = 2;
 export function proposeSampling(times: Float64Array, declaredHz: number | null = null): Sampling {
 	const intervals = distancesOf(times).sort();
 	const pace = evenPaceOf(times, declaredHz);
-	if (pace !== null && pace.rateHz >= MIN_EVEN_HZ)
-		return { maxGapS: gapAbove(TYPICAL_INTERVALS * pace.arrivalMs), rateHz: pace.rateHz };
+	// A device that has just slowed down has too few long intervals to change their distribution.
+	const latestMs = times.length < 4 ? 0 : Math.min(...distancesOf(times.subarray(-4)));
+	if (pace !== null && pace.rateHz >= MIN_EVEN_HZ) {
+		const maxGapS = gapAbove(TYPICAL_INTERVALS * pace.arrivalMs);
+		if (latestMs < 1_000 * maxGapS) return { maxGapS, rateHz: pace.rateHz };
+	}
 	const isUnmeasured = pace === null && times.length < MIN_SAMPLES_AGAINST_DECLARED;
 	const typicalMs = intervals[intervals.length >> 1] ?? 0;
 	const fitsDeclared = (hz: number): boolean =>
@@ -66,7 +70,7 @@ export function proposeSampling(times: Float64Array, declaredHz: number | null =
 	if (intervals.length === 0) return { maxGapS: DEFAULT_GAP_S, rateHz: null };
 	const outages =
 		intervals.length < MIN_INTERVALS_WITH_OUTAGE ? 0 : Math.ceil(OUTAGE_SHARE * intervals.length);
-	const longMs = intervals.at(-1 - outages)!;
+	const longMs = Math.max(intervals.at(-1 - outages)!, latestMs);
 	return { maxGapS: gapAbove(Math.max(TYPICAL_INTERVALS * typicalMs, MARGIN * longMs)), rateHz: null };
 }
 

@@ -62,11 +62,6 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
 		],
 	},
 	{
-		kind: "corrected result",
-		reason: "An irregular signal has its mean rate.",
-		lines: ["export: *sensors=anna,ben*.sampling_rate_hz: 1.1* → 1.1*"],
-	},
-	{
 		kind: "not in the manual",
 		reason: "The list of export formats has BDF+.",
 		lines: ["mistake: GET /api/export?*format=xlsx *.message: * → *bdf*"],
