@@ -9,7 +9,7 @@ export {
 	TABLE_FORMATS,
 	WRITERS,
 } from "./export/writers.ts";
-export { restingValue } from "./mean/resting-value.ts";
+export { RESTING_CONTEXT_MS, restingValue } from "./mean/resting-value.ts";
 export { type DescribedSignal, kindOf, MIN_CHANNEL_HZ } from "./mean/signal-kind.ts";
 export {
 	isEvenlySampled,
@@ -54,4 +54,4 @@ export type {
 	SamplePage,
 } from "./writing/exported-signals.ts";
 export { leadingTimes } from "./writing/leading-times.ts";
-export { isTrigger } from "./writing/triggers.ts";
+export { isTrigger, restingValueOf } from "./writing/triggers.ts";

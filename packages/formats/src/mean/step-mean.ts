@@ -2,7 +2,7 @@ import { MIN_RESULTANT, turnOf, typeOfAttribute } from "@sensocto/protocol";
 import { clockRateHz } from "../time/measured-rate.ts";
 import { MIN_EVEN_HZ } from "../time/propose-sampling.ts";
 import { restingValue, type TimedNumbers } from "./resting-value.ts";
-import { type DescribedSignal, kindOf, MIN_CHANNEL_HZ } from "./signal-kind.ts";
+import { type DescribedSignal, isCurve, kindOf, MIN_CHANNEL_HZ } from "./signal-kind.ts";
 
 /** How the values of one field are averaged. A marker without a resting value has only events. */
 export type MeanRule =
@@ -28,8 +28,11 @@ export function meanRuleOf(signal: DescribedSignal, field: number, samples?: Tim
 	if (kind === "angle") return { kind, turn: turnOf(type.fields[field]?.unit ?? signal.unit ?? type.unit)! };
 	if (kind !== "marker") return { kind };
 	if (type.tile === "event") return { kind, resting: null };
-	const isChannel = samples !== undefined && Math.max(signal.rateHz ?? 0, rateOf(samples)) >= MIN_CHANNEL_HZ;
-	return { kind, resting: isChannel ? restingValue(samples) : 0 };
+	if (samples === undefined) return { kind, resting: 0 };
+	const rateHz = Math.max(signal.rateHz ?? 0, rateOf(samples));
+	const canBeCurve = !signal.isTrigger && samples.values.length >= MIN_EVEN_SAMPLES;
+	if (canBeCurve && isCurve(samples.values, rateHz)) return { kind: "level" };
+	return { kind, resting: rateHz >= MIN_CHANNEL_HZ ? restingValue(samples) : 0 };
 }
 
 /** The stored rate of a device that declares none is at most that of its type. */

@@ -1,5 +1,5 @@
 import { restingValue } from "../mean/resting-value.ts";
-import { kindOf, MIN_CHANNEL_HZ } from "../mean/signal-kind.ts";
+import { isCurve, kindOf, MIN_CHANNEL_HZ } from "../mean/signal-kind.ts";
 import type { ExportedSignal } from "./exported-signals.ts";
 
 /** Number of a trigger channel's first changes from which its resting value is found. */
@@ -28,12 +28,8 @@ export async function restingValueOf(signal: ExportedSignal): Promise<number> {
 	return restingValue(changes, lastMs);
 }
 
-/** Returns whether a signal with a trigger's name is a curve, such as a photodiode's: most of its first samples differ. */
+/** Returns whether a signal only has a trigger's name; see {@link isCurve}. */
 export async function isAnalog(signal: ExportedSignal): Promise<boolean> {
-	if ((signal.rateHz ?? 0) < MIN_CHANNEL_HZ) return false;
-	for await (const { values } of signal.read()) {
-		const head = (values as Float64Array).subarray(0, MAX_CHANGES);
-		return 2 * head.filter((value, index) => index > 0 && value !== head[index - 1]).length > head.length;
-	}
+	for await (const { values } of signal.read()) return isCurve(values as Float64Array, signal.rateHz ?? 0);
 	return false;
 }

@@ -1,4 +1,4 @@
-import { type ExportedSignal, MIN_CHANNEL_HZ, restingValue } from "@sensocto/formats";
+import { type ExportedSignal, restingValueOf } from "@sensocto/formats";
 import type { JsonValue } from "@sensocto/protocol";
 
 /** Maximum number of events that are read for one sensor, and of the characters of a name. */
@@ -33,10 +33,8 @@ export async function readEvents(signal: ExportedSignal): Promise<NamedEvent[]> 
 	// In a WFDB annotation file, a symbol without a text labels one heartbeat.
 	const listsBeats = signal.source?.includes("(WFDB)");
 	let [lastName, lastMs] = ["", Number.NaN];
-	let resting: number | undefined;
-	for await (const { times, values } of signal.read()) {
-		if (values instanceof Float64Array && (signal.rateHz ?? 0) >= MIN_CHANNEL_HZ)
-			resting ??= restingValue({ times, values });
+	const resting = signal.precision === "json" ? undefined : await restingValueOf(signal);
+	for await (const { times, values } of signal.read())
 		for (let index = 0; index < times.length; index++) {
 			const from = times[index]!;
 			const { name, lengthMs } = labelOf(values[index] === resting ? null : values[index]!);
@@ -47,7 +45,6 @@ export async function readEvents(signal: ExportedSignal): Promise<NamedEvent[]> 
 			else if (from - events.at(-1)!.from >= HELD.minMs) events.at(-1)!.to = from;
 			if (events.length > MAX_EVENTS) return events;
 		}
-	}
 	return events;
 }
 

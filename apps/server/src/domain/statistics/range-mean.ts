@@ -1,3 +1,4 @@
+import { RESTING_CONTEXT_MS } from "@sensocto/formats";
 import { MINUTE_MS } from "@sensocto/protocol";
 import { clipRanges } from "../../policy/grants.ts";
 import { ALL_TIME, type Minutes, type TimeRange, touches } from "../reading/signal.ts";
@@ -7,9 +8,6 @@ import { type Periods, totalsOfSamples } from "./sample-totals.ts";
 
 /** Less than the distance between two times that are stored as different, in ms. */
 const RESOLUTION_MS = 0.000_5;
-
-/** The samples this close to a short selection show its rate, and the resting value of a trigger channel. In ms. */
-const CONTEXT_MS = 5_000;
 
 /** Equal intervals show that a signal is evenly sampled if they cover this share of a selection. */
 const MIN_COVERAGE = 0.9;
@@ -44,8 +42,8 @@ export async function meanOfRange(
 		if (around.to === to) await findIn({ from: to + 1, to: to + reachMs });
 	}
 	const ranges = clipRanges(parts, {
-		from: Math.floor(around.from) - CONTEXT_MS,
-		to: Math.ceil(around.to) + CONTEXT_MS,
+		from: Math.floor(around.from) - RESTING_CONTEXT_MS,
+		to: Math.ceil(around.to) + RESTING_CONTEXT_MS,
 	});
 	const edges = [selection.from, selection.to + RESOLUTION_MS];
 	const exact = await totalsOfSamples(minutes, ranges, totals.samples, { ...rules, edges });

@@ -65,6 +65,7 @@ export async function totalsOfSamples(
 	}
 	const indexOf = (ms: number): number => partitionPoint(times.length, (index) => times[index]! < ms);
 	for (const [index, period] of totals.periods.entries()) {
+		if (period.count === 0 || period.min === period.max) continue;
 		await yieldIfBusy();
 		const [start, end] = [indexOf(edges[index]!), indexOf(edges[index + 1]!)];
 		const margin = end - start < MIN_EVEN_SAMPLES ? CONTEXT_SAMPLES : 0;

@@ -1,3 +1,4 @@
+import { RESTING_CONTEXT_MS } from "@sensocto/formats";
 import type { AttributeSummary, AttributeType, SensorSummary } from "@sensocto/protocol";
 import { ApiError } from "../../../api/api-error.ts";
 import { rest } from "../../../api/rest-client.ts";
@@ -43,7 +44,7 @@ type Loaded = StoredValues & TimeRange;
  *
  * 1. The whole signal is loaded if it has at most MAX_EVENTS values, or about as many changes of its state.
  *    Otherwise, the range around the window is loaded.
- * 2. The first loaded sample is usually no change, so the server finds the start of its value.
+ * 2. The first loaded sample is usually not a change, so the server finds the start of its value.
  * 3. The live stream may skip values, so the stored ones replace it shortly afterwards.
  */
 export class EventTrack {
@@ -165,14 +166,19 @@ export class EventTrack {
 		if (this.#isComplete && isRecording(this.#source.sensor)) return true;
 		if (!covers(loaded, window)) return false;
 		const loadedMs = Math.min(loaded.toMs, this.#readAtMs) - loaded.fromMs;
-		return !loaded.isThinned || loadedMs <= 3 * (window.toMs - window.fromMs);
+		return !loaded.isThinned || loadedMs <= 6 * this.#marginMs(window);
+	}
+
+	/** A window within one pulse of a trigger channel does not show its resting value. */
+	#marginMs({ fromMs, toMs }: TimeRange): number {
+		return Math.max((toMs - fromMs) / 2, this.#numbersAs === "events" ? RESTING_CONTEXT_MS : 0);
 	}
 
 	#loadAround(window: TimeRange, whole: TimeRange | undefined): void {
 		const pending = this.#request?.range;
 		const isUseful = pending !== undefined && pending.fromMs <= window.toMs && pending.toMs >= window.fromMs;
 		if (isUseful) return;
-		const marginMs = (window.toMs - window.fromMs) / 2;
+		const marginMs = this.#marginMs(window);
 		const fromMs = Math.min(window.fromMs - marginMs, (whole ?? window).fromMs);
 		const toMs = Math.max(window.toMs + marginMs, (whole ?? window).toMs);
 		const reachesPresent = whole !== undefined || toMs >= this.#source.nowMs;
