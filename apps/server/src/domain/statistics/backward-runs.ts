@@ -8,16 +8,13 @@ const KEPT_SHARE = 0.9;
 /** A fall by less than this share of the typical rise is jitter. A guess. */
 const JITTER_SHARE = 0.25;
 
-/** A time in which a meter ran backwards, from the reading before its first fall to the one that regained the level. */
-export interface BackwardRun extends TimeRange {
-	/** Whether the meter regained its level within a day. The readings in between are then ignored, which gives a net total. */
-	readonly isRegained: boolean;
-}
-
-/** Finds the times in which a meter fell gradually, as that of a house with solar panels does. A reset is a single jump. */
-export function findBackwardRuns(readings: Readings, kind: MeterKind): BackwardRun[] {
+/**
+ * Finds the times in which a meter fell gradually, as that of a house with solar panels does. A reset is a single jump.
+ * Each lasts from the reading before the first fall until the level is regained, but at most a day.
+ */
+export function findBackwardRuns(readings: Readings, kind: MeterKind): TimeRange[] {
 	const { times, values } = readings;
-	const runs: BackwardRun[] = [];
+	const runs: TimeRange[] = [];
 	for (let start = 0; start + 1 < times.length; start++) {
 		const level = values[start]!;
 		if (values[start + 1]! >= level) continue;
@@ -33,7 +30,7 @@ export function findBackwardRuns(readings: Readings, kind: MeterKind): BackwardR
 		const isRegained = values[end]! >= level && times[end]! - times[start]! <= DAY_MS;
 		const isGradual = gradual > (level - lowest) / 2 && (kind === "lifetime" || falls > 2);
 		if (isGradual && level - lowest > JITTER_SHARE * typicalRise(readings, start + 1))
-			runs.push({ from: times[start]!, to: times[isRegained ? end : end - 1]!, isRegained });
+			runs.push({ from: times[start]!, to: times[isRegained ? end : end - 1]! });
 		start = end - 2;
 	}
 	return runs;

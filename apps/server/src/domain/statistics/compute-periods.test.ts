@@ -106,6 +106,39 @@ describe("a meter", () => {
 		expect(await compute(spaced(HOUR_MS, values), [1, 1], { meter })).toMatchObject([expected]);
 	});
 
+	it("has the net total of each period, or is uncertain, however it runs backwards", () =>
+		fc.assert(
+			fc.asyncProperty(
+				fc.constantFrom(1, 4, 12),
+				fc.constantFrom(100, 1_000, 50_000),
+				fc.array(
+					fc.tuple(
+						fc.integer({ min: 6, max: 13 }),
+						fc.integer({ min: 0, max: 9 }),
+						fc.integer({ min: 2, max: 12 }),
+					),
+					{ minLength: 5, maxLength: 5 },
+				),
+				fc.constantFrom("day", "hour"),
+				async (perHour, first, days, every) => {
+					const values = [first];
+					for (const [start, hours, quarters] of days)
+						for (let step = 0; step < 24 * perHour; step++) {
+							const isSunny = step >= start * perHour && step < (start + hours) * perHour;
+							values.push(values.at(-1)! + (isSunny ? -quarters / 4 : 1) / perHour);
+						}
+					const samples = spaced(HOUR_MS / perHour, values);
+					const levelAt = (time: string) => values[((Date.parse(time) - START) * perHour) / HOUR_MS]!;
+					for (const { from, increase, to, uncertain } of await compute(samples, [1, 3], {
+						every,
+						meter: "lifetime",
+					}))
+						if (!uncertain) expect(increase, from).toBeCloseTo(levelAt(to) - levelAt(from), 5);
+				},
+			),
+			RUNS,
+		));
+
 	it("closes a day with the reading at midnight", async () => {
 		const days = await compute(hourly(23, 2, 5), [0, 1], { meter: "lifetime" });
 		expect(days.map(({ increase }) => increase)).toEqual([1, null]);

@@ -2,7 +2,7 @@ import { roundTo } from "@sensocto/protocol";
 import type { StatisticsPeriod } from "@sensocto/protocol/schemas";
 import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
 import type { Minute, TimeRange } from "../reading/signal.ts";
-import { type BackwardRun, findBackwardRuns } from "./backward-runs.ts";
+import { findBackwardRuns } from "./backward-runs.ts";
 import { findCatchUp, findFalseRise, isDoubtfulJump } from "./catch-up.ts";
 import { GlitchFilter, type GlitchOptions } from "./glitch-filter.ts";
 import { isDoubtfulGap } from "./meter-gaps.ts";
@@ -57,10 +57,11 @@ export class Meter {
 	}
 
 	async finish(): Promise<MeterResult[]> {
-		for (const run of findBackwardRuns(this.#readings, this.#options.kind)) this.#checkBackwardRun(run);
+		const backwardRuns = findBackwardRuns(this.#readings, this.#options.kind);
 		this.#readings = await new GlitchFilter(this.#readings, this.#options, (range) =>
 			this.#mark(range),
 		).run();
+		for (const run of backwardRuns) this.#checkBackwardRun(run);
 		const { times } = this.#readings;
 		const periods = this.#periods;
 		let first = 0;
@@ -111,13 +112,16 @@ export class Meter {
 		period.runEnd = value;
 	}
 
-	/** A run that ends within its period leaves a net total, unless the meter is one that is reset. */
-	#checkBackwardRun({ from, isRegained, to }: BackwardRun): void {
-		// The reading before the fall can be ignored as a spike, which also affects a period that ends with it.
-		const range = { from: from - 1, to };
-		const isNet = isRegained && this.#options.kind === "lifetime";
+	/** Ignoring the readings of a run leaves a net total, if those around it rise and are in one period. */
+	#checkBackwardRun(run: TimeRange): void {
+		const { times, values } = this.#readings;
+		const first = countWhile(times, (time) => time <= run.from) - 1;
+		const last = countWhile(times, (time) => time < run.to);
+		const range = { from: times[first]!, to: times[last] ?? run.to };
+		let isNet = this.#options.kind === "lifetime";
+		for (let index = first; index < last; index++) isNet &&= values[index + 1]! >= values[index]!;
 		for (const period of this.#overlapping(range))
-			if (!isNet || range.from < period.from || to > period.to) period.uncertain = true;
+			if (!isNet || range.from < period.from || range.to > period.to) period.uncertain = true;
 	}
 
 	#checkRise(index: number): void {
