@@ -1,4 +1,4 @@
-import { phrase, turnOf } from "@sensocto/protocol";
+import { phrase } from "@sensocto/protocol";
 import { FormulaError } from "../formula-error.ts";
 import { checkInputs, type FormulaInput, type Lead, leadOf } from "../formula-input.ts";
 import { checkWindowSizes } from "../window-sizes.ts";
@@ -52,8 +52,8 @@ export function compile(expression: string, inputs: readonly FormulaInput[]): Pl
 	const lead = leadOf(inputs);
 	const graph = new Graph(lead);
 	const scope: Scope = { graph, inputs, names: new Map() };
-	for (const [index, { name }] of inputs.entries())
-		scope.names.set(name, { node: graph.input(index, turnOf(inputs[index]!.unit)), isDuration: false });
+	for (const [index, { name, unit }] of inputs.entries())
+		scope.names.set(name, { node: graph.withUnit(graph.input(index), unit), isDuration: false });
 	for (const { name, value } of steps) {
 		if (scope.names.has(name.text))
 			throw new FormulaError(phrase`The name "${name.text}" is already in use.`, name.span);

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
 import { Formula } from "../formula.ts";
+import { evaluate, waveform } from "../testing/evaluate.ts";
 import { inputNamesOf } from "./input-names.ts";
 
 /** Returns the result for a = 20 and b = 68. */
@@ -32,8 +33,8 @@ it.each([
 	["a[mW]", "furlong", null, "cannot be converted"],
 	["b[unit of a]", null, "V", '"a" has no unit'],
 	["b[unit of a]", "V", null, '"b" has no unit'],
-	["b[unit of c]", "V", "V", '"c" is no input'],
-	["s = a; s[V]", "V", null, '"s" is no input'],
+	["b[unit of c]", "V", "V", '"c" is not an input'],
+	["s = a; s[V]", "V", null, '"s" is not an input'],
 	["a[ ]", "V", null, "A unit is missing"],
 	["(a + b)[V]", "V", "V", "Expected an operator"],
 	["a[V", "V", null, 'The character "[" is not allowed'],
@@ -51,4 +52,13 @@ it("requires nothing of a deleted input", () => {
 
 it("takes no word of a unit for an input", () => {
 	expect(inputNamesOf("a[km/h] - b[unit of a]")).toEqual(["a", "b"]);
+});
+
+it.each([
+	["mean(x, 2s)", "°", [350, 20], 5],
+	["mean(x, 2s)", "°", [-170, 160], 175],
+	["mean(x, 2s)", "°", [1_000, 1_030], 1_015],
+	["mean(x[°], 2s)", "rad", [(350 * Math.PI) / 180, (20 * Math.PI) / 180], 5],
+])("takes the circular %s in %s of %j", (expression, unit, values, mean) => {
+	expect(evaluate(expression, [{ ...waveform(values, 1), unit }]).at(-1)![1]).toBeCloseTo(mean, 6);
 });

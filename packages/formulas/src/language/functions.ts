@@ -66,22 +66,29 @@ function lowest(call: Call, x: Node): Node {
 	return graph.pointwise("negate", over(call, "highest", graph.pointwise("negate", x)));
 }
 
-/** The mean of an input that is an angle is circular. It lies around 0 if the window has negative values. */
+/** The mean of an input that is an angle is circular. It has the range of the values: from 0, around 0, or beyond one turn. */
 function mean(call: Call, x: Node): Node {
 	const { graph } = call;
-	if (x.kind !== "input" || x.turn === undefined) return over(call, "mean", x);
+	const turn = graph.turns.get(x);
+	if (turn === undefined) return over(call, "mean", x);
 	const apply = (operator: Operator, ...operands: (Node | number)[]): Node =>
 		graph.pointwise(
 			operator,
 			...operands.map((each) => (typeof each === "number" ? graph.constant(each) : each)),
 		);
-	const perRadian = x.turn / (2 * Math.PI);
+	const perRadian = turn / (2 * Math.PI);
 	const meanOf = (operator: Operator): Node => over(call, "mean", apply(operator, apply("/", x, perRadian)));
 	const [sin, cos] = [meanOf("sin"), meanOf("cos")];
 	const angle = apply("/", apply("round", apply("*", apply("atan2", sin, cos), perRadian * 1e12)), 1e12);
-	const wraps = apply("and", apply("<", angle, 0), apply(">=", lowest(call, x), 0));
+	const [min, max] = [lowest(call, x), over(call, "highest", x)];
+	const turns = apply(
+		"if",
+		apply("and", apply(">=", min, -turn / 2), apply("<=", max, turn)),
+		apply("and", apply("<", angle, 0), apply(">=", min, 0)),
+		apply("round", apply("/", apply("-", apply("/", apply("+", min, max), 2), angle), turn)),
+	);
 	const cancels = apply("<", apply("+", apply("^", sin, 2), apply("^", cos, 2)), MIN_RESULTANT ** 2);
-	return apply("if", cancels, Number.NaN, apply("+", angle, apply("*", wraps, x.turn)));
+	return apply("if", cancels, Number.NaN, apply("+", angle, apply("*", turns, turn)));
 }
 
 function slope(call: Call, x: Node): Node {

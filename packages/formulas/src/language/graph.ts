@@ -1,4 +1,4 @@
-import { DAY_MS, MINUTE_MS, phrase } from "@sensocto/protocol";
+import { DAY_MS, MINUTE_MS, phrase, turnOf } from "@sensocto/protocol";
 import { FormulaError, type Span } from "../formula-error.ts";
 import type { Lead } from "../formula-input.ts";
 import { FORMULA_LIMITS } from "../limits.ts";
@@ -10,7 +10,7 @@ export type Measure = "mean" | "sd" | "median" | "highest" | "ago";
 
 type Operation =
 	| { readonly kind: "constant"; readonly value: number }
-	| { readonly kind: "input"; readonly index: number; readonly turn: number | undefined }
+	| { readonly kind: "input"; readonly index: number }
 	| { readonly kind: "pointwise"; readonly operator: Operator }
 	| { readonly kind: "filter"; readonly sections: readonly Section[] }
 	| { readonly kind: "window"; readonly measure: Measure; readonly lengthMs: number };
@@ -57,6 +57,8 @@ export const tickMsOf = (windowMs: number): number => 1_000 * Math.ceil(windowMs
  */
 export class Graph {
 	readonly lead: Lead | null;
+	/** A full turn, for each node that is an angle. */
+	readonly turns = new Map<Node, number>();
 	readonly #nodes = new Map<string, Node>();
 
 	constructor(lead: Lead | null) {
@@ -67,9 +69,15 @@ export class Graph {
 		return this.#add({ kind: "constant", value }, []);
 	}
 
-	/** @param turn a full turn, if the input is an angle */
-	input(index: number, turn: number | undefined): Node {
-		return this.#add({ kind: "input", index, turn }, []);
+	input(index: number): Node {
+		return this.#add({ kind: "input", index }, []);
+	}
+
+	/** Records the unit of an input's values, and returns their node. */
+	withUnit(node: Node, unit: string | null | undefined): Node {
+		const turn = turnOf(unit);
+		if (turn !== undefined) this.turns.set(node, turn);
+		return node;
 	}
 
 	pointwise(operator: Operator, ...operands: Node[]): Node {

@@ -1,6 +1,6 @@
 import { Formula, FormulaError } from "@sensocto/formulas";
-import { phrase, SensoctoError } from "@sensocto/protocol";
-import type { Overview, OverviewOptions, Signal, TimeRange } from "../signal.ts";
+import { phrase, SensoctoError, turnOf } from "@sensocto/protocol";
+import type { Overview, OverviewOptions, Signal, SignalDescription, TimeRange } from "../signal.ts";
 import { type ComputedOpening, ComputedSignal } from "./computed-signal.ts";
 import { throwForCaller } from "./expression-error.ts";
 import { samplingOf } from "./sampling.ts";
@@ -31,7 +31,9 @@ export async function filtered(
 			received: phrase`a filter needs numbers, but ${signal.attributeId} has text or structured values`,
 		});
 	const compile = async (untilMs?: number): Promise<Formula> =>
-		new Formula(expression, [{ name: "x", ...(await samplingOf(signal, untilMs)) }]);
+		new Formula(expression, [
+			{ name: "x", unit: angleUnitOf(stored), ...(await samplingOf(signal, untilMs)) },
+		]);
 	const formula = await compile()
 		// The device may be too slow for the filter now, unlike in the requested range.
 		.catch((error) =>
@@ -51,6 +53,12 @@ export async function filtered(
 	return new FilteredSignal(opening, signal, expression);
 }
 
+/** Returns the unit of a signal whose fields are all angles. A filter keeps the signal's unit, so it needs no other. */
+function angleUnitOf({ fields, unit }: SignalDescription): string | undefined {
+	const [first = unit, ...others] = new Set(fields.map((field) => field.unit ?? unit));
+	return others.length === 0 && turnOf(first) !== undefined ? first! : undefined;
+}
+
 /** Its overview states the filter, and has the clock offset and the reasons for gaps of the stored signal. */
 class FilteredSignal extends ComputedSignal {
 	readonly #expression: string;
@@ -63,8 +71,13 @@ class FilteredSignal extends ComputedSignal {
 	}
 
 	get filter(): Filter {
-		const { maxGapS, rateHz = null } = this.latestFormula.inputs[0]!;
-		return { expression: this.#expression, rate_hz: rateHz, max_gap_s: maxGapS };
+		const { maxGapS, rateHz = null, unit } = this.latestFormula.inputs[0]!;
+		return {
+			expression: this.#expression,
+			rate_hz: rateHz,
+			max_gap_s: maxGapS,
+			...(unit && { angle_unit: unit }),
+		};
 	}
 
 	override async overview(range: TimeRange, options: OverviewOptions): Promise<Overview> {

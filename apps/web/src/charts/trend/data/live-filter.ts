@@ -31,7 +31,12 @@ export class LiveFilter {
 	constructor(applied: AppliedFilter, buffer: StreamBuffer) {
 		this.#applied = applied;
 		this.#buffer = buffer;
-		const input = { name: "x", maxGapS: applied.max_gap_s, rateHz: applied.rate_hz };
+		const input = {
+			name: "x",
+			maxGapS: applied.max_gap_s,
+			rateHz: applied.rate_hz,
+			unit: applied.angle_unit,
+		};
 		this.#formula = new Formula(applied.expression, [input]);
 		this.#results = new SampleRing(buffer.ring.stride, true);
 	}
