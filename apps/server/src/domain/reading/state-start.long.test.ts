@@ -118,3 +118,23 @@ it("stops at its limit, and reports that the state is older", async () => {
 	expect(endMs - since.at).toBeLessThanOrEqual(10 * MAX_SEARCHED_SAMPLES);
 	expect((await readFrom(open(), START + 10 * 100_000)).since).toEqual({ at: START + 1_000, exact: true });
 });
+
+it("judges the gaps of any short range by the readable samples around it, and not by the stored rate", async () => {
+	const minutes = [0, 1, 2, 3, 4, 5, 6, 7, 20, 21, 22, 23];
+	const at = (minute: number): number => START + 60_000 * minute;
+	const open = await store(
+		minutes.map((minute) => [at(minute), minute]),
+		64,
+	);
+	const gapsOf = async (signal: Signal, from: number, to: number, neighbours: boolean) => {
+		const overview = await signal.overview({ from: at(from), to: at(to) }, POINTS);
+		const { gaps } = await signal.neighbours(overview, { ...POINTS, neighbours, outages: false });
+		return gaps.map((gap) => [gap.from, gap.to]);
+	};
+	for (const neighbours of [false, true]) {
+		for (const to of [2.6, 3.5, 4.5, 5.5]) expect(await gapsOf(open(), 2.5, to, neighbours)).toEqual([]);
+		expect(await gapsOf(open(), 6.5, 20.5, neighbours)).toEqual([[at(7), at(20)]]);
+	}
+	expect(await gapsOf(open(), 10, 11, true)).toEqual([[at(7), at(20)]]);
+	expect(await gapsOf(open([{ from: at(3), to: at(4) }]), 3, 4, true)).toEqual([[at(3), at(4)]]);
+});

@@ -14,6 +14,9 @@ async function resultsOf(expression: string, all: number[], range: TimeRange): P
 	const signal = {
 		readable: [ALL_TIME],
 		describe: async () => ({ attributeId: "x", attributeType: "numeric", fields: [] }),
+		extent: async () => ({ from: all[0], to: all.at(-1) }),
+		overview: async (range: TimeRange) => range,
+		neighbours: async ({ to }: TimeRange) => ({ t0: 0, dt: all.filter((time) => time <= to).slice(-1) }),
 		async *pages({ from, to }: TimeRange) {
 			const inside = all.filter((time) => time >= from && time <= to);
 			for (let at = 0; at < inside.length; at += 5_000) {
@@ -62,6 +65,16 @@ it("has unknown results for a run that is too slow for the cutoff", async () => 
 
 it("has a moving average for the time in which the device sent once a minute", async () => {
 	const times = timesOf([60, 60_000], [1_000, 2]);
+	for (const [from, to] of [
+		[1_200_000, 3_000_000],
+		[1_230_000, 3_000_000],
+		[1_200_000, 1_260_000],
+		[1_220_000, 1_240_000],
+	] as const) {
+		const results = await resultsOf("mean(x * 0 + 7, 10s)", times, { from, to });
+		expect(new Set(results.values()), `from ${from}`).toEqual(new Set([7]));
+		expect(results.has(from)).toBe(true);
+	}
 	const results = await resultsOf("mean(x * 0 + 7, 10min)", times, { from: 1_200_000, to: 3_000_000 });
 	expect(new Set(results.values())).toEqual(new Set([7]));
 });

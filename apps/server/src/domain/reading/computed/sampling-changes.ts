@@ -1,16 +1,21 @@
 import { proposeSampling, type Sampling } from "@sensocto/formats";
 import { Formula, FormulaError } from "@sensocto/formulas";
 import { partitionPoint } from "@sensocto/protocol";
+import { ALL_TIME } from "../signal.ts";
 import type { ComputedInput } from "./input-source.ts";
+import { lastSampleTime } from "./last-sample.ts";
 
 /** Rates that differ by less than this fraction are those of one clock. */
-export const SAME_RATE = 0.02;
+const SAME_RATE = 0.02;
 
 /** The tolerance within a run, whose mean rate losses lower, and for a run that is too short to average out jitter. */
 const ROUGHLY_SAME_RATE = 0.1;
 
 /** The number of samples from which a rate is measured: at least, for an exact result, and at most. */
 const WINDOW = { min: 32, exact: 256, max: 2_048 } as const;
+
+/** Number of intervals in a row that must outlast the maximum gap to lengthen it. An outage is a single one. */
+const SLOW_INTERVALS = 3;
 
 /** From `atMs` on, an input is sampled differently. */
 interface Change extends Sampling {
@@ -50,19 +55,39 @@ export class SamplingChanges {
 		return { maxGapS, rateHz };
 	}
 
+	/**
+	 * Examines the samples before an input's first page, which a short range needs to show that the device was slower.
+	 * @param page empty if the range and its look-back have no samples
+	 */
+	async seeStart(name: string, page: Float64Array, fromMs: number): Promise<void> {
+		if (!this.#maySlowDown(name)) return;
+		const { signal } = this.#inputs.get(name)!;
+		const sampling = this.samplingOf(name);
+		const after = partitionPoint(page.length, (index) => page[index]! <= fromMs);
+		const start = Math.max(0, Math.min(after - 1, page.length - 2));
+		const times = [...page.subarray(start, start + SLOW_INTERVALS)];
+		for (
+			let found = 0;
+			found <= SLOW_INTERVALS && !(times[1]! - times[0]! < 1_000 * sampling.maxGapS);
+			found++
+		) {
+			// The time of a sample that was found can be rounded up.
+			const to = Math.floor(times[0] ?? fromMs) - 2;
+			const time = await lastSampleTime(signal, { from: ALL_TIME.from, to });
+			if (time === undefined) break;
+			times.unshift(time);
+		}
+		for (const change of longerIntervals(Float64Array.from(times), sampling))
+			if (this.#offer(name, change, fromMs)) break;
+	}
+
 	/** Examines a page of an input before it is evaluated. @param fromMs the time of the first wanted result */
 	see(name: string, page: Float64Array, fromMs: number): void {
-		const { followsGap, followsRate } = this.#inputs.get(name)!;
+		const { followsRate } = this.#inputs.get(name)!;
 		const sampling = this.samplingOf(name);
 		const first = partitionPoint(page.length, (index) => page[index]! < fromMs);
 		if (first === page.length) return;
-		const offer = (change: Change): boolean => {
-			const atMs = Math.max(fromMs, change.atMs);
-			if (atMs <= (this.#changedAt.get(name) ?? Number.NEGATIVE_INFINITY)) return false;
-			const maxGapS = followsGap ? change.maxGapS : sampling.maxGapS;
-			if (atMs < this.nextMs) this.#next = { ...change, atMs, maxGapS, name };
-			return true;
-		};
+		const offer = (change: Change): boolean => this.#offer(name, change, fromMs);
 		if (followsRate && this.samplingOf(name, this.#proposed).rateHz !== null) {
 			const times = page.subarray(Math.max(0, Math.min(first, page.length - WINDOW.exact)));
 			// The range can start just before the end of a run.
@@ -70,7 +95,7 @@ export class SamplingChanges {
 			if (![...otherRates(leading, sampling, fromMs)].some(offer))
 				for (const change of otherRates(times, sampling, fromMs)) if (offer(change)) break;
 		}
-		if (followsGap && (followsRate || sampling.rateHz === null))
+		if (this.#maySlowDown(name))
 			for (const change of longerIntervals(page.subarray(Math.max(0, first - 1)), sampling))
 				if (offer(change)) break;
 	}
@@ -89,6 +114,20 @@ export class SamplingChanges {
 			if (!(error instanceof FormulaError)) throw error;
 			this.formula = new Formula("unknown", inputs, { everyMs: this.#proposed.everyMs });
 		}
+	}
+
+	#maySlowDown(name: string): boolean {
+		const { followsGap, followsRate } = this.#inputs.get(name)!;
+		return followsGap === true && (followsRate || this.samplingOf(name).rateHz === null);
+	}
+
+	/** Schedules a change, unless an earlier one is waiting. Returns false if it has already been applied. */
+	#offer(name: string, change: Change, fromMs: number): boolean {
+		const atMs = Math.max(fromMs, change.atMs);
+		if (atMs <= (this.#changedAt.get(name) ?? Number.NEGATIVE_INFINITY)) return false;
+		const { maxGapS } = this.#inputs.get(name)!.followsGap ? change : this.samplingOf(name);
+		if (atMs < this.nextMs) this.#next = { ...change, atMs, maxGapS, name };
+		return true;
 	}
 }
 
@@ -127,12 +166,12 @@ function* otherRates(times: Float64Array, { maxGapS, rateHz }: Sampling, fromMs:
 	}
 }
 
-/** Yields the starts of three intervals in a row that outlast the maximum gap. An outage is a single one. */
+/** Yields the starts of three intervals in a row that outlast the maximum gap. */
 function* longerIntervals(times: Float64Array, { maxGapS }: Sampling): Generator<Change> {
 	const gapMs = 1_000 * maxGapS;
 	for (let at = 1, count = 0; at < times.length; at++) {
 		count = times[at]! - times[at - 1]! >= gapMs ? count + 1 : 0;
-		if (count < 3) continue;
+		if (count < SLOW_INTERVALS) continue;
 		const [, typicalMs] = [0, 1, 2]
 			.map((back) => times[at - back]! - times[at - back - 1]!)
 			.sort((a, b) => a - b);

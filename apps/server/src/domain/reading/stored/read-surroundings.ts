@@ -3,7 +3,7 @@ import type pg from "pg";
 import { clipRanges, intersectRanges, subtractRanges } from "../../../policy/grants.ts";
 import type { FetchFile } from "../../../storage/history/files/restore-day.ts";
 import type { Interval } from "../../../storage/history/gap-reasons.ts";
-import { ALL_TIME } from "../../../storage/history/history-limits.ts";
+import { ALL_TIME, GAP_INTERVALS } from "../../../storage/history/history-limits.ts";
 import { edgeSample, edgeTime } from "../../../storage/history/read/edge-sample.ts";
 import { GapFinder } from "../../../storage/history/read/gap-finder.ts";
 import {
@@ -16,6 +16,17 @@ import {
 import { readGapCauses } from "../../../storage/history/read/read-gap-causes.ts";
 import type { TimeRange } from "../../../storage/history/read/stored-hours.ts";
 import { gapMs, type StoredSeries } from "../../../storage/history/read/stored-series.ts";
+
+/** Fewer samples do not show the usual interval, so this many more are read on each side. */
+const SPARSE = { samples: 4, context: 2 } as const;
+
+/** An interval that is within this share of the stored one needs no context. */
+const USUAL_WITHIN = 0.25;
+
+interface Snapshot {
+	readonly client: pg.ClientBase;
+	readonly obtain: FetchFile;
+}
 
 type Outage = NonNullable<HistoryResponse["outages"]>[number];
 
@@ -64,6 +75,58 @@ export async function withSurroundings(
 	});
 }
 
+/** Judges the gaps of a response with very few samples by the samples around it. Its range must be readable throughout. */
+export async function withGapsInContext(
+	reader: HistoryReader,
+	response: HistoryResponse,
+	readable: readonly TimeRange[],
+): Promise<HistoryResponse> {
+	const { attribute_id: attributeId, decimated, dt, from_memory, sensor_id: sensorId, t0 } = response;
+	if (decimated || from_memory || dt.length < 2 || dt.length >= SPARSE.samples) return response;
+	return reader.runQueued(sensorId, async (client, obtain) => {
+		const series = await findSeries(client, { attributeId, sensorId });
+		if (series === undefined) return response;
+		const times = dt.map((ms) => t0 + ms);
+		const gaps = await gapsAmong({ client, obtain }, series, times, readable);
+		return { ...response, gaps: await withReasons(client, series, gaps, response.clock_offset_ms) };
+	});
+}
+
+/** Returns the gaps between consecutive samples. The stored rate is the present one, and may not apply to them. */
+async function gapsAmong(
+	snapshot: Snapshot,
+	series: StoredSeries,
+	times: readonly number[],
+	readable: readonly TimeRange[],
+): Promise<TimeRange[]> {
+	const limitMs = gapMs(series);
+	if (!Number.isFinite(limitMs)) return [];
+	const [first, last] = [Math.floor(times[0]!), Math.floor(times.at(-1)!)];
+	const isUnusual = (time: number, index: number): boolean =>
+		index > 0 && Math.abs((GAP_INTERVALS * (time - times[index - 1]!)) / limitMs - 1) > USUAL_WITHIN;
+	const all = [...times];
+	if (times.length < SPARSE.samples && times.some(isUnusual)) {
+		const [start = first, end = last] = [
+			clipRanges(readable, ALL_TIME).findLast(({ from }) => from <= first)?.from,
+			clipRanges(readable, ALL_TIME).find(({ to }) => to >= last)?.to,
+		];
+		for (let count = 0; count < SPARSE.context; count++) {
+			const before = await edgeSample(snapshot, series, { from: start, to: Math.floor(all[0]!) - 1 }, "last");
+			const after = await edgeSample(
+				snapshot,
+				series,
+				{ from: Math.floor(all.at(-1)!) + 1, to: end },
+				"first",
+			);
+			if (before !== undefined) all.unshift(before.t);
+			if (after !== undefined) all.push(after.t);
+		}
+	}
+	const finder = new GapFinder(limitMs);
+	for (const time of all) finder.see(time);
+	return finder.finish().filter(({ from }) => from >= first && from < last);
+}
+
 /** Returns how far a point may be from the samples that it represents, in ms. */
 function toleranceOf({ decimated, from, to }: HistoryResponse, { maxPoints }: SurroundingsQuery): number {
 	return decimated ? (4 * (to - from)) / maxPoints : 0;
@@ -86,7 +149,7 @@ function sidesOf(response: HistoryResponse, query: SurroundingsQuery): Sides {
 }
 
 async function withNeighbours(
-	snapshot: { client: pg.ClientBase; obtain: FetchFile },
+	snapshot: Snapshot,
 	series: StoredSeries,
 	response: HistoryResponse,
 	query: SurroundingsQuery,
@@ -105,10 +168,11 @@ async function withNeighbours(
 		steps.push({ from: times.at(-1) ?? after.t, to: after.t });
 		times.push(after.t);
 	}
-	const finder = new GapFinder(gapMs(series));
-	for (const time of times) finder.see(time);
-	const starts = new Set(finder.finish().map(({ from }) => from));
-	// The points of a decimated response do not show the intervals between its samples.
+	// Neither changes nor the points of a decimated response show the intervals between the samples.
+	const runs = response.changes ? steps.map(({ from, to }) => [from, to]) : [times];
+	const starts = new Set<number>();
+	for (const run of response.decimated ? [] : runs)
+		for (const { from } of await gapsAmong(snapshot, series, run, query.readable)) starts.add(from);
 	const isGap = ({ from, to }: TimeRange): boolean =>
 		response.decimated
 			? to - from > gapMs(series) + toleranceOf(response, query)
