@@ -81,7 +81,7 @@ describe("a changed input", () => {
 		await expect.poll(status, WITHIN).toMatchObject({ state: "ok" });
 	});
 
-	it("is no offline sensor, and the limits apply again once the formula is saved and they are confirmed", async () => {
+	it("does not count as offline, and the limits apply again once the formula is saved and they are confirmed", async () => {
 		await ann.feed("tank", { level: "50 cm" });
 		const { change, formula, read, status } = await watched("x + 1", { x: "tank/level" });
 		await change({ offline: true });
@@ -134,6 +134,17 @@ describe("a backlog", () => {
 		await expect
 			.poll(read, WITHIN)
 			.toMatchObject({ status: { state: "ok" }, alarm: { at, late: true, value: 90.5 } });
+	});
+
+	it("raises its alarm although the formula is saved again meanwhile", async () => {
+		await ann.feed("chest", { level: 1 });
+		const { formula, read } = await watched("x + 0.5", { x: "chest/level" });
+		await upload("chest", Date.now() - HOUR_MS, MINUTE_MS, [1, 90, 1]);
+		for (let turn = 0; turn < 8; turn++) {
+			await ann.ok("PATCH", formula.path, { name: `Chest ${turn}` });
+			await delay(200);
+		}
+		await expect.poll(read, WITHIN).toMatchObject({ alarm: { value: 90.5 } });
 	});
 
 	it("raises an alarm if another input has gone on, and repeats none", async () => {

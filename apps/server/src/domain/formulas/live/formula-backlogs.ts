@@ -75,7 +75,8 @@ export class FormulaBacklogs {
 		const known = this.#watched.get(sensorId);
 		if (known?.formula === formula) return;
 		this.#watched.delete(sensorId);
-		this.#ranges.delete(sensorId);
+		// A backlog can itself change an input's proposed gap, which replaces the formula.
+		if (formula === undefined) this.#ranges.delete(sensorId);
 		for (const [k, { sensorId: id }] of known?.formula.inputs.entries() ?? []) {
 			const others = watchers.get(id)!.filter((each) => each !== known!.watches[k]);
 			if (others.length > 0) watchers.set(id, others);

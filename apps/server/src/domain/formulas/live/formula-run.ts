@@ -100,10 +100,12 @@ export class FormulaRun implements Worker {
 	reset(): void {
 		const { statuses, store } = this.#context;
 		if (this.#scope === undefined) return;
+		const formula = store.ofSensor(this.#record.id) ?? this.#formula;
+		if (formula !== this.#formula) this.#keepUnsent(this.#scope.clock.now());
 		this.#loading?.abort();
 		this.#loading = undefined;
 		this.#evaluation = undefined;
-		this.#formula = store.ofSensor(this.#record.id) ?? this.#formula;
+		this.#formula = formula;
 		this.#access = this.#presentAccess();
 		this.#offsets = this.#presentOffsets();
 		this.#results = new LiveResults(this.#context, this.#record, this.#formula);
@@ -141,9 +143,7 @@ export class FormulaRun implements Worker {
 			Math.abs(ms - this.#offsets[k]!) > MAX_CLOCK_CHANGE_MS;
 		if (this.#presentOffsets().some(hasMoved)) {
 			// The frame that has revealed the offset can be a backlog.
-			const lastMs = this.#evaluation && this.#results.lastMs;
-			if (lastMs !== undefined)
-				this.#context.backlogs.add(this.#record.id, { from: Math.floor(lastMs) + 1, to: now });
+			this.#keepUnsent(now);
 			this.reset();
 		}
 		try {
@@ -157,15 +157,21 @@ export class FormulaRun implements Worker {
 		scope.after(STEP_MS[this.#context.attention.localLevel(this.#record.id)], () => this.#step(scope));
 	}
 
+	/** Makes the alarms check the results that a reset would turn into past values before they were sent. */
+	#keepUnsent(now: number): void {
+		const lastMs = (this.#evaluation ?? this.#loading) && this.#results.lastMs;
+		if (lastMs !== undefined)
+			this.#context.backlogs.add(this.#record.id, { from: Math.floor(lastMs) + 1, to: now });
+	}
+
 	#takeBacklog({ signal }: Scope): void {
 		if (this.#loading !== undefined || this.#isRechecking) return;
 		const ranges = this.#context.backlogs.take(this.#record.id);
 		if (ranges === undefined || this.#evaluation === undefined) return;
-		const formula = this.#formula;
 		const waiting = [...ranges];
 		const recheck = async (): Promise<void> => {
 			for (; waiting.length > 0; waiting.shift())
-				await this.#recheck(formula, waiting[0]!, signal).catch(
+				await this.#recheck(waiting[0]!, signal).catch(
 					(error: unknown) => signal.aborted || this.#fail(error),
 				);
 			this.#isRechecking = false;
@@ -173,14 +179,13 @@ export class FormulaRun implements Worker {
 			if (!signal.aborted && this.#evaluation !== undefined) this.#load("live");
 		};
 		this.#isRechecking = true;
-		void this.#context.retries.run(`check the backlog of formula ${formula.id}`, recheck, { signal });
+		void this.#context.retries.run(`check the backlog of formula ${this.#formula.id}`, recheck, { signal });
 	}
 
-	async #recheck(formula: SavedFormula, range: TimeRange, abort: AbortSignal): Promise<void> {
+	async #recheck(range: TimeRange, abort: AbortSignal): Promise<void> {
 		const { backlogs, identityOf, reader, settled } = this.#context;
-		const results = this.#results;
+		const [formula, results] = [this.#formula, this.#results];
 		const to = Math.min(range.to, Math.ceil(results.lastMs ?? 0));
-		if (formula !== this.#formula) return;
 		if (this.#evaluation === undefined) return backlogs.add(formula.sensorId, range);
 		if (to < range.from) return;
 		await settled();
