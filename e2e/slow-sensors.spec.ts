@@ -48,7 +48,7 @@ test("slow sensors and switches show their last value, its age and the last hour
 
 	await page.goto("/sensors/pump");
 	await page.getByTestId("window-86400000").click();
-	// The restart is no change of the state.
+	// The restart is not a change of the state.
 	const periods = page.getByTestId("event-list").getByRole("listitem");
 	await expect(periods).toHaveText([/on/, /off/, /on/, /off/, /on/]);
 	await platform.api("/api/sensors/pump/data", "POST", { state: "OFF" });

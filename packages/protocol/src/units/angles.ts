@@ -8,6 +8,6 @@ const TURNS = new Map([
 	["rad", 2 * Math.PI],
 ]);
 
-/** Returns a full turn in a unit, or undefined if it is no unit of an angle. */
+/** Returns a full turn in a unit, or undefined if it is not a unit of angles. */
 export const turnOf = (unit: string | null | undefined): number | undefined =>
 	TURNS.get(unitSymbol(unit ?? ""));

@@ -38,7 +38,7 @@ export async function selectSamples(
 /**
  * Returns the standard deviation and the gaps of a selection. Any unknown value makes a gap.
  *
- * @param maxGapMs the longest interval of a slow or irregular signal that is no gap. Without it, the history's gaps apply.
+ * @param maxGapMs the longest interval of a slow or irregular signal that is not a gap. Without it, the history's gaps apply.
  */
 export async function detailsOfRange(
 	signal: Signal,
@@ -67,7 +67,7 @@ export async function detailsOfRange(
 	return details;
 }
 
-/** In an evenly sampled signal, even one lost sample is a gap, and jitter is none. */
+/** In an evenly sampled signal, even one lost sample is a gap, but jitter is not. */
 function evenRule({ declaredHz, times }: SelectedSamples): GapRule | undefined {
 	const even = times.length < SPECTRUM_LIMITS.minSamples ? null : evenRuns(times, declaredHz);
 	if (even === null || even.rateHz < MIN_EVEN_HZ) return undefined;

@@ -64,7 +64,7 @@ export function measureRoutes(app: TypedApp, context: MeasureRoutesContext): voi
 						.positive()
 						.optional()
 						.describe(
-							"For `details` of a slow or irregular signal: the longest interval that is no gap. Default: the gaps of the history.",
+							"For `details` of a slow or irregular signal: the longest interval that is not a gap. Default: the gaps of the history.",
 						),
 				}),
 				response: { 200: rangeSummarySchema },

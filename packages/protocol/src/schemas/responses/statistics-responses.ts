@@ -56,7 +56,7 @@ export const rangeSummarySchema = z.object({
 			sd: value.describe("The sample standard deviation, as in pandas."),
 			gaps: z.int().describe("Number of time ranges in which samples are missing or unknown."),
 			gaps_ms: z.number().describe("Their total duration."),
-			max_step_ms: z.number().describe("The longest interval that is no gap."),
+			max_step_ms: z.number().describe("The longest interval that is not a gap."),
 		})
 		.nullable()
 		.optional()

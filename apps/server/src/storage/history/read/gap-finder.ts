@@ -2,7 +2,7 @@ import { GAP_INTERVALS, HISTORY } from "../history-limits.ts";
 import type { SampleOffsets } from "../write/copy-encoder.ts";
 import { type Arrivals, isGap, JUDGED_FROM, MAX_LATE_MS, NEIGHBOURS, ROUNDING_MS } from "./gap-rule.ts";
 
-/** Closely spaced samples that cover more than this come from a fast clock, and are no packet. In ms. */
+/** Closely spaced samples that cover more than this come from a fast clock, and are not a packet. In ms. */
 const MAX_PACKET_MS = 100;
 
 /** Number of intervals that are judged together. */
@@ -74,7 +74,7 @@ export class GapFinder {
 			this.#packet.steps += steps;
 			return this.move(t0 + dt[steps]!);
 		}
-		// The middle of an even chunk has no gap, and is no neighbour of one.
+		// The middle of an even chunk has no gap, and is not next to one.
 		const isEven = minMs > ROUNDING_MS && maxMs - minMs <= ROUNDING_MS && steps > 2 * NEIGHBOURS;
 		for (let index = 1; index <= steps; index += 1) {
 			if (isEven && index === NEIGHBOURS + 1) {
@@ -119,7 +119,7 @@ export class GapFinder {
 		else if (samples.length > 0) samples[samples.length - 1]! += steps;
 	}
 
-	/** Adds intervals that are no gaps. Only the nearest ones affect others. */
+	/** Adds intervals that are not gaps. Only the nearest ones affect others. */
 	#addNeighbours(count: number, stepMs: number): void {
 		for (let each = 0; each < Math.min(count, NEIGHBOURS); each += 1)
 			this.#add(this.#previous, stepMs, Number.POSITIVE_INFINITY);

@@ -21,7 +21,7 @@ export const MAX_LATE_MS = 2_500;
 
 /**
  * Whether an interval is a gap: more than three times as long as most intervals before it, and as most after it. A device
- * that changes its rate therefore has none. Nor has one whose packets are late, because its other samples are early.
+ * that changes its rate therefore has none. Late packets cause none either, because the other samples are then early.
  *
  * @param expectedGapMs the limit for an interval with fewer than two neighbours
  */

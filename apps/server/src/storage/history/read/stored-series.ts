@@ -34,7 +34,7 @@ export function isScalar({ value_kind, stride }: StoredSeries): boolean {
 	return value_kind !== "jsonb" && stride === 1;
 }
 
-/** Returns the longest interval that is no gap at the stored rate, in ms. Events are irregular and have no gaps. */
+/** Returns the longest interval that is not a gap at the stored rate, in ms. Events are irregular and have no gaps. */
 export function gapMs(series: Omit<StoredSeries, "series_id" | "unit">): number {
 	const { delivery, sampling_rate_hz } = series;
 	if (delivery === "event") return Number.POSITIVE_INFINITY;

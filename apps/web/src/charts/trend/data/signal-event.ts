@@ -20,7 +20,7 @@ export interface SignalEvent {
 	readonly isOff?: true;
 	/** Set if the state may have started before `atMs`. */
 	readonly mayBeEarlier?: true;
-	/** Set if the period continues the previous state after an outage, so that its start is no change. */
+	/** Set if the period continues the previous state after an outage, so that its start is not a change. */
 	readonly isResumed?: true;
 }
 
@@ -123,7 +123,7 @@ export function toPeriods(
 }
 
 /**
- * Moves the event of the first loaded sample, which is usually no change, to the start of that sample's value.
+ * Moves the event of the first loaded sample, which is usually not a change, to the start of that sample's value.
  *
  * @param since without it, the start is unknown
  */

@@ -79,7 +79,7 @@ export function historySegment(answer: HistoryResponse, intervalMs: number): Tre
 	};
 }
 
-/** Returns the longest step that the server has found to be no gap. A device may have been slower than it is now. */
+/** Returns the longest step that the server does not list as a gap. A device may have been slower than it is now. */
 function longestStepMs({ dt, gaps, t0 }: HistoryResponse): number {
 	// The list is incomplete after its last entry if it is full.
 	const endMs = gaps.length < MAX_LISTED_GAPS ? Number.POSITIVE_INFINITY : gaps.at(-1)!.to;
