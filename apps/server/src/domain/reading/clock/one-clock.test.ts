@@ -12,8 +12,7 @@ const CONSUMERS = [
 ];
 
 /** Reads a single offset, of a signal or of a sensor. */
-const READS_OFFSET =
-	/\.(clockOffsetMs|clock_offset_ms)\b|[{,] clockOffsetMs[, ].*\} =|\boffsetAt\(/;
+const READS_OFFSET = /\.(clockOffsetMs|clock_offset_ms)\b|[{,] clockOffsetMs[, ].*\} =|\boffsetAt\(/;
 
 it("leaves clock offsets to the wrapper", () => {
 	const files = globSync(CONSUMERS, { cwd: ROOT })
