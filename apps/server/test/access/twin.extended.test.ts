@@ -110,7 +110,7 @@ it("hides a pause in which the device's clock is set back or ahead", async () =>
 	});
 });
 
-it.each(["HTTP", "MQTT"] as const)(
+it.each(["send times", "HTTP", "MQTT"] as const)(
 	"hides a pause in which a wrong clock is set and set back, with %s",
 	async (way) => {
 		const text = await expectTwins(async (run) => {
@@ -123,7 +123,7 @@ it.each(["HTTP", "MQTT"] as const)(
 			await run.pause(false);
 			await run.send(3, { way });
 		});
-		expect(text).toContain('"source":"inferred"');
+		expect(text).toContain(`"source":"${way === "send times" ? "measured" : "inferred"}"`);
 	},
 );
 

@@ -41,8 +41,8 @@ interface SendOptions {
 	readonly aheadMs?: number;
 	/** Whether Zoe's device keeps the samples, and sends them before its next live ones. */
 	readonly isBuffered?: boolean;
-	/** How Zoe's device sends. By HTTP and MQTT, it sends only its temperature. Default: on its channel. */
-	readonly way?: "HTTP" | "MQTT";
+	/** How Zoe's device sends. By HTTP and MQTT, it sends only its temperature. Default: on its channel, without send times. */
+	readonly way?: "HTTP" | "MQTT" | "send times";
 }
 
 /** One of the two runs of a scenario. Ann hosts a room in which Bob shares a sensor. The twins differ in Zoe's hidden samples. */
@@ -375,7 +375,11 @@ export class TwinRun {
 	async #frameOfZoe(way: SendOptions["way"], t0: number, columns: object): Promise<void> {
 		const { sensorId, zoe } = this;
 		const time = t0 + 1_000;
-		if (way === undefined) return this.#frame(sensorId, t0, columns);
+		if (way === "send times")
+			await this.#stepped.during(
+				push(this.#devices.get(sensorId)!, `sensor:${sensorId}`, "ping", { sent_at: time }),
+			);
+		if (way !== "HTTP" && way !== "MQTT") return this.#frame(sensorId, t0, columns);
 		const body = { time, temperature: (columns as { temperature: { v: number[] } }).temperature.v[0] };
 		if (way === "HTTP") return this.#stepped.during(zoe.feed(sensorId, body));
 		const url = `ws://127.0.0.1:${zoe.server.port}/mqtt`;
