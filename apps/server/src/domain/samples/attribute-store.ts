@@ -59,6 +59,12 @@ export class AttributeStore {
 			known.describe(meta);
 			return known;
 		}
+		return this.replace(attributeId, type, meta);
+	}
+
+	/** Replaces an attribute with an empty one. It keeps its place, so that the order reveals nothing about its samples. */
+	replace(attributeId: string, type: AttributeType, meta: AttributeMeta): Attribute {
+		const known = this.#attributes.get(attributeId);
 		if (known !== undefined) this.#release(known);
 		const attribute = new Attribute(attributeId, type, meta, this.#ledger, this.pauses, this.#resumedAt);
 		this.#attributes.set(attributeId, attribute);

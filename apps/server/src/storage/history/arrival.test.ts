@@ -88,6 +88,7 @@ describe("arrival time and clock offset of chunks", () => {
 		await expect(offsetRead(sensor, T, T + 600_000)).resolves.toBe(30);
 		await expect(offsetRead(sensor, T, T + 130_000)).resolves.toBe(20);
 		await expect(offsetRead(sensor, T - 600_000, T - 1)).resolves.toBeNull();
+		await expect(offsetRead(sensor, T + 1, T + 1_000)).resolves.toBeNull();
 	});
 
 	it("are added by a migration to a database that already has samples", async () => {

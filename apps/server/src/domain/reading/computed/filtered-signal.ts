@@ -90,7 +90,6 @@ class FilteredSignal extends ComputedSignal {
 			const reason = reasons.get(gap.from);
 			return reason === undefined ? gap : { ...gap, reason };
 		});
-		const clockOffsetMs = stored.clock_offset_ms ?? overview.clock_offset_ms;
-		return { ...overview, gaps, clock_offset_ms: clockOffsetMs, filter: this.filter };
+		return { ...overview, gaps, clock_offset_ms: stored.clock_offset_ms, filter: this.filter };
 	}
 }

@@ -140,8 +140,10 @@ async function readSeries(
 	const seriesId = series.series_id;
 	const hours = await StoredHours.read(client, seriesId, range.from, range.to);
 	const chunks = new SeriesChunks({ client, seriesId, hours, obtain });
-	const offset = await chunks.newestOffset({ from: hours.earliestStart(range.from), to: range.to });
 	const run = await readRange(client, series, chunks, range);
+	const starts = { from: hours.earliestStart(range.from), to: range.to };
+	// Without a sample in the range, the newest chunk is an earlier one, which the caller may not be allowed to read.
+	const offset = run.samples === 0 ? null : await chunks.newestOffset(starts);
 	const gaps = await withReasons(client, series, run.gaps, offset);
 	return toResponse(query, series, { ...run, gaps }, offset);
 }
