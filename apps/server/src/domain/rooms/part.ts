@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import path from "node:path";
-import { ClockMap, LOBBY_ROOM_ID } from "@sensocto/protocol";
+import { LOBBY_ROOM_ID } from "@sensocto/protocol";
 import { Ref, type Scope, Supervisor } from "@sensocto/supervision";
 import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
 import { Outbox } from "../../infrastructure/database/outbox.ts";
@@ -201,8 +201,7 @@ export function roomsPart(
 		for (const [room] of sensorIndex.ownership.resource(sensorId).rooms) attached.check(room.id);
 	});
 	const notePermissions = new AnnotationPermissions({
-		clockOffsetOf: (id, at) =>
-			at - new ClockMap(sensorIndex.registry.lookup(id)?.clockPeriods ?? [], at).toDevice(at),
+		clockPeriodsOf: (id) => sensorIndex.registry.lookup(id)?.clockPeriods ?? [],
 		identityOf: (id) => accounts.roles.identityOf(id),
 		ownership: sensorIndex.ownership,
 		secret: accounts.secret,

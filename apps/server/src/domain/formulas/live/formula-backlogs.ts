@@ -2,10 +2,12 @@ import { ClockMap, MINUTE_MS } from "@sensocto/protocol";
 import type { Clock, Scope } from "@sensocto/supervision";
 import type { Peers } from "../../../infrastructure/cluster/peers.ts";
 import type { Identity } from "../../../policy/identity.ts";
+import { may } from "../../../policy/may.ts";
 import { presentOffsets } from "../../reading/clock/present-offsets.ts";
 import type { TimeRange } from "../../reading/signal.ts";
 import type { SignalOpener } from "../../reading/signal-opener.ts";
 import type { SensorWatcher } from "../../samples/sample-listener.ts";
+import type { Ownership } from "../../sensor-index/ownership.ts";
 import type { Registry } from "../../sensor-index/registry.ts";
 import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 import type { FormulaStore } from "../formula-store.ts";
@@ -30,6 +32,7 @@ export interface FormulaBacklogsContext extends Pick<LiveResultsContext, "watche
 	readonly clock: Clock;
 	readonly identityOf: (personId: string) => Identity;
 	readonly opener: Pick<SignalOpener, "lastValueFilter">;
+	readonly ownership: Pick<Ownership, "resource">;
 	readonly peers: Pick<Peers, "broadcast" | "on">;
 	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
 	readonly store: Pick<FormulaStore, "ofSensor">;
@@ -110,7 +113,7 @@ export class FormulaBacklogs {
 	}
 
 	#watchOf(formula: SavedFormula, input: SavedInput): InputWatch {
-		const { clock, computedUntil, identityOf, opener, registry, watchersOf } = this.#context;
+		const { clock, computedUntil, identityOf, opener, ownership, registry, watchersOf } = this.#context;
 		const { sensorId } = formula;
 		const isLead = compile(formula).lead?.name === input.name;
 		const serverTimeOf = (deviceMs: number): number =>
@@ -121,13 +124,15 @@ export class FormulaBacklogs {
 			if (untilMs === undefined) return "skipped";
 			return isLead || serverTimeOf(deviceMs) > untilMs ? "computed" : "late";
 		};
+		const isLive = (): boolean => may(identityOf(formula.owner), "see", ownership.resource(input.sensorId));
 		const watch: InputWatch = new InputWatch(registry.lookup(input.sensorId), input.attributeId, {
 			clock,
 			fateOf,
-			sampleFilter: () => opener.lastValueFilter(identityOf(formula.owner), input.sensorId),
+			sampleFilter: () =>
+				isLive() ? opener.lastValueFilter(identityOf(formula.owner), input.sensorId) : () => false,
 			wake: () => this.#scope?.after(COLLECT_MS, () => this.#report(formula, input, watch)),
 			rejected: () => {
-				for (const watcher of watchersOf(sensorId)) watcher.rejected?.(RESULT_ID);
+				if (isLive()) for (const watcher of watchersOf(sensorId)) watcher.rejected?.(RESULT_ID);
 			},
 		});
 		return watch;

@@ -1,5 +1,5 @@
 import { createHmac } from "node:crypto";
-import { type Annotation, LOBBY_ROOM_ID } from "@sensocto/protocol";
+import { type Annotation, type ClockPeriod, LOBBY_ROOM_ID } from "@sensocto/protocol";
 import { actorOf, type Identity, isGuestId, UNRESTRICTED } from "../../../policy/identity.ts";
 import { may, mayEditNote, reachOfNote, readsAnnotatedTime } from "../../../policy/may.ts";
 import type { NoteResource, NoteTimes } from "../../../policy/resources.ts";
@@ -8,11 +8,11 @@ import type { Ownership } from "../../sensor-index/ownership.ts";
 import { shownInLobby } from "../live/presence.ts";
 import type { RoomStore } from "../room-store.ts";
 import type { NoteAccess } from "./annotation-rows.ts";
+import { measuredTime } from "./measured-time.ts";
 
 /** Dependencies of {@link AnnotationPermissions}. */
 export interface AnnotationPermissionsContext {
-	/** Returns server time minus a sensor's device time at a server time, in ms. */
-	readonly clockOffsetOf: (sensorId: string, serverMs: number) => number;
+	readonly clockPeriodsOf: (sensorId: string) => readonly ClockPeriod[];
 	readonly identityOf: (personId: string) => Identity;
 	readonly ownership: Pick<Ownership, "resource">;
 	/** The server's signing secret. */
@@ -93,11 +93,14 @@ export class AnnotationPermissions {
 	}
 
 	#timesOf({ at, created_at, data, sensor_id }: NoteAccess): NoteTimes {
+		const writtenAt = Date.parse(created_at);
 		const followsSamples = sensor_id !== null && data.follows_samples === true;
+		const periods = followsSamples ? this.#context.clockPeriodsOf(sensor_id) : [];
+		const { deviceMs, serverMs } = measuredTime(periods, at, writtenAt);
 		return {
-			annotated: { from: at, to: Math.max(at, data.until ?? at) },
-			writtenAt: Date.parse(created_at),
-			clockOffsetMs: followsSamples ? this.#context.clockOffsetOf(sensor_id, at) : undefined,
+			annotated: { from: serverMs, to: serverMs + Math.max(0, (data.until ?? at) - at) },
+			writtenAt,
+			clockOffsetMs: followsSamples ? serverMs - deviceMs : undefined,
 		};
 	}
 
