@@ -36,6 +36,7 @@ const SECONDARY_INTERVAL = 5;
 const FULL_ACCESS = /^\/api\/(admin|dev\/mailbox)\b/;
 
 const ARCHIVE = "/api/me/archive";
+const EXPORT = "/api/export";
 const HISTORY = "/api/sensors/:id/attributes/:attribute/history";
 const STATISTICS = "/api/sensors/:id/attributes/:attribute/statistics";
 const SUMMARY = "/api/sensors/:id/attributes/:attribute/summary";
@@ -88,9 +89,32 @@ const subjectsOf = (world: World): Subjects => ({
 	filter: MARKER_WINDOW,
 });
 
+/** Returns the queries of a sensor's exports whose parameters have an effect only together. */
+function combinedExports(
+	{ attributes, filter, stepsMs = [] }: Subjects,
+	id: string,
+	recording: string,
+): Values[] {
+	const signals = (choice: object): string => JSON.stringify([{ sensor_id: id, ...choice }]);
+	const asEvents = signals({ event_ids: attributes });
+	const tables = stepsMs.slice(0, 1).flatMap((every_ms) => [
+		{ every_ms, recording },
+		{ every_ms, origin: "start", elapsed_to_ms: 60_000 },
+		{ every_ms, origin: "marker", marker: "1", signals: asEvents, elapsed_from_ms: -60_000 },
+	]);
+	return [
+		...tables,
+		...attributes.slice(-2).map((each) => ({ signals: signals({ attribute_ids: [each] }) })),
+		{ signals: asEvents, format: "events" },
+		{ recording, filter },
+		// The error names the times of the stored samples.
+		{ from: 0, to: 1, clock: "server" },
+	].map((query) => ({ sensors: [id], ...query }));
+}
+
 /**
  * Returns the values to try for each parameter, by its name. A key such as `rooms/:id` applies to a path parameter that
- * follows this segment. The key of a route's URL has its complete queries.
+ * follows this segment. The key of a route's URL has its complete queries, and with a leading `+` it has further ones.
  */
 function candidates(subjects: Subjects): Record<string, readonly unknown[]> {
 	const { people, sensors } = subjects;
@@ -99,6 +123,8 @@ function candidates(subjects: Subjects): Record<string, readonly unknown[]> {
 	const all = (keys: string, values: readonly unknown[]) => keys.split(" ").map((key) => [key, values]);
 	const forPlots = { extremes: true, neighbours: true, outages: true, since: true };
 	const instants = subjects.instants.map((ms) => ({ ...forPlots, from: ms, to: ms }));
+	const range = { from: subjects.from, to: subjects.to };
+	const onBothClocks = (query: Values): Values[] => [query, { ...query, clock: "server" }];
 	return Object.fromEntries([
 		...all("sensors/:id sensor other sensor_id row", sensors),
 		...all("sensors", [
@@ -114,7 +140,7 @@ function candidates(subjects: Subjects): Record<string, readonly unknown[]> {
 		...all("people/:id person", people),
 		...all("ids people", [people]),
 		...all("connectors/:id", ["device-ann-of-ann"]),
-		...all("sessions/:id reports/:id session", sessions),
+		...all("sessions/:id reports/:id session recording", sessions),
 		...all("resource", ["sensors", "audit_log"]),
 		...all("q", subjects.searches),
 		...all("every_ms", subjects.stepsMs ?? []),
@@ -128,12 +154,13 @@ function candidates(subjects: Subjects): Record<string, readonly unknown[]> {
 			{ ...forPlots, clock: "server" },
 			...instants,
 		]),
-		...all(SUMMARY, [{ from: subjects.from, to: subjects.to, details: true }]),
-		...all(SPECTROGRAM, [{ from: subjects.from, to: subjects.to }]),
 		...all(
-			SPECTRUM,
-			[{}, { between_gaps: true }].map((choice) => ({ from: subjects.from, to: subjects.to, ...choice })),
+			`+${EXPORT}`,
+			sensors.flatMap((id) => combinedExports(subjects, id, sessions.at(-1)!)),
 		),
+		...all(SUMMARY, onBothClocks({ ...range, details: true })),
+		...all(SPECTROGRAM, onBothClocks(range)),
+		...all(SPECTRUM, [...onBothClocks(range), { ...range, between_gaps: true }]),
 		// A meter reads the most samples and has every value, so one query is enough.
 		...all(STATISTICS, [
 			{ from: dateOf(subjects.from), to: dateOf(subjects.to), zone: "UTC", meter: "lifetime" },
@@ -237,9 +264,10 @@ function fill(route: Route, known: Record<string, readonly unknown[]>, isPathOnl
 	}
 	// The permission is checked before the query and the body.
 	if (isPathOnly) return paths.map((path) => ({ route, path, isSecondary: true }));
-	const queries =
-		(known[route.url] as Values[] | undefined) ??
-		combine(route.parameters?.filter((each) => each.in === "query") ?? []);
+	const queries = [
+		...(known[route.url] ?? combine(route.parameters?.filter((each) => each.in === "query") ?? [])),
+		...(known[`+${route.url}`] ?? []),
+	] as Values[];
 	const { properties = {}, required = [] } = bodyOf(route);
 	const fields = Object.entries(properties).map(([name, schema]) => ({
 		name,

@@ -279,7 +279,8 @@ export class TwinRun {
 		// Bob's sensor is the same in both runs.
 		const isAboutBob = (path: string): boolean => path.includes(this.#bobsId) && !path.includes("%2C");
 		const isWanted = ({ isSecondary, path }: Probe): boolean =>
-			!isSecondary || /only=concerns|neighbours=true|clock=server|every_ms=1000/.test(path);
+			!isSecondary ||
+			/only=concerns|neighbours=true|clock=server|every_ms=1000|recording=|signals=/.test(path);
 		for (const probe of probes.filter((each) => isWanted(each) && !isAboutBob(each.path))) {
 			const { status, text } = await this.#stepped.during(sendProbe(this.#reader, probe));
 			expect(status, `${probe.path}: ${text}`).not.toBeOneOf([429, 500]);
