@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { ClockMap, type ClockPeriod, recordedPeriods } from "./clock-periods.ts";
+import { ClockMap, type ClockPeriod, offsetAt, periodsWithin, recordedPeriods } from "./clock-periods.ts";
 
 const HOUR = 3_600_000;
 const T = 1_000 * HOUR;
@@ -86,5 +86,41 @@ describe("recordedPeriods", () => {
 
 	it("has the stored offset if the periods do not lead to it", () => {
 		expect(offsets(T - 9, T + 9, 5_000)).toEqual([5_000]);
+	});
+});
+
+describe("periodsWithin", () => {
+	it("keeps the offsets within the ranges, and all periods for a reader of all times", () => {
+		const time = fc.integer({ min: 0, max: 2_000 });
+		fc.assert(
+			fc.property(periods, fc.uniqueArray(time, { minLength: 4, maxLength: 4 }), (drafts, times) => {
+				// The scale makes the periods longer than the margin before a range.
+				const list = drafts.map((period) => ({ ...period, from: 100 * period.from }));
+				const [a, b, c, d] = times.map((each) => 100 * each).sort((x, y) => x - y);
+				const within = periodsWithin(list, [
+					{ from: a!, to: b! - 1 },
+					{ from: c!, to: d! - 1 },
+				]);
+				for (const at of [a!, (a! + b!) / 2, b! - 1, c!, (c! + d!) / 2, d! - 1])
+					expect(Math.abs(offsetAt(within, at) - offsetAt(list, at))).toBeLessThan(1);
+				expect(periodsWithin(list, [{ from: -Infinity, to: Infinity }])).toEqual(list);
+			}),
+			{ seed: 128, numRuns: 1_000 },
+		);
+	});
+
+	it("does not depend on how the clock was set before or between the ranges", () => {
+		const ranges = [
+			{ from: T, to: T + HOUR },
+			{ from: T + 3 * HOUR, to: Infinity },
+		];
+		const once = [measured(0, 500), measured(T + 2 * HOUR, 900)];
+		const often = [
+			measured(0, -HOUR),
+			measured(T - 1, 500),
+			measured(T + HOUR + 1, HOUR),
+			measured(T + 3 * HOUR - 1, 900),
+		];
+		expect(periodsWithin(often, ranges)).toEqual(periodsWithin(once, ranges));
 	});
 });

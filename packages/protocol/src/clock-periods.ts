@@ -58,6 +58,9 @@ const LEAD_MS = 10_000;
 /** A recording's stored offset agrees with the periods if it differs by less than this, in ms. */
 const AGREEMENT_MS = 300;
 
+/** A reader's samples can precede the reader's times by this much, because grants use an estimate of the offset. In ms. */
+const EARLY_MS = 2_000;
+
 const ALL: Range = { from: Number.NEGATIVE_INFINITY, to: Number.POSITIVE_INFINITY };
 
 /**
@@ -147,6 +150,29 @@ export function recordedPeriods(
 	if (storedMs !== undefined && !isExplained)
 		return [{ from: 0, offset_ms: Math.round(storedMs), source: "confirmed" }];
 	return own.map((period) => ({ ...period, source: "confirmed" }));
+}
+
+/**
+ * Returns the periods as they were within ranges of server time, which are in order. The result does not depend on whether,
+ * when or how far the clock was set at other times.
+ */
+export function periodsWithin(periods: readonly ClockPeriod[], ranges: readonly Range[]): ClockPeriod[] {
+	const within: ClockPeriod[] = [];
+	let previousEnd = ALL.from;
+	for (const [index, period] of periods.entries()) {
+		const until = periods[index + 1]?.from ?? ALL.to;
+		const parts = ranges.filter(({ from, to }) => from < until && (index === 0 || to >= period.from));
+		if (parts.length === 0) continue;
+		const [start, end] = [parts[0]!.from, parts.at(-1)!.to + 1];
+		const isStartHidden = period.from < start || period.from >= end;
+		const from = isStartHidden ? Math.max(start - EARLY_MS, previousEnd, 0) : period.from;
+		const offsetFrom = (time: number): number => Math.round(offsetAt(periods, Math.max(time, period.from)));
+		within.push({ ...period, from, offset_ms: offsetFrom(from) });
+		previousEnd = Math.min(end, until);
+		if (period.drifts && end <= until && until < ALL.to)
+			within.push({ from: end - 1, offset_ms: offsetFrom(end - 1), source: period.source });
+	}
+	return within;
 }
 
 function indexAt(periods: readonly ClockPeriod[], serverMs: number): number {

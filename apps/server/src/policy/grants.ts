@@ -179,10 +179,10 @@ function joiningOf({ deviceFrom, deviceUntil, from, joinedAt }: Grant, clockOffs
 }
 
 /**
- * Returns the device time in ms from which a person gets a signal's newest sample. An earlier one was shared with the
- * person's rooms only before the person joined them.
+ * Returns the time in ms from which a person gets a signal's newest sample. An earlier one was shared with the
+ * person's rooms only before the person joined them. See {@link rangeOf} for the clock.
  */
-export function latestStartFor(person: Person, sensor: SensorResource, clockOffsetMs: number): number {
+export function latestStartFor(person: Person, sensor: SensorResource, clockOffsetMs?: number): number {
 	const starts = usableSharing(sensor)
 		.filter((each) => showsLive(person, each))
 		.map(([room, sharing]) => latestStart(sharing, readsFrom(person, room), clockOffsetMs));
@@ -191,8 +191,8 @@ export function latestStartFor(person: Person, sensor: SensorResource, clockOffs
 		: Math.min(...starts);
 }
 
-/** Returns a device time in ms that is not before {@link latestStartFor} of any person. */
-export function latestStartForAll(sensor: SensorResource, clockOffsetMs: number): number {
+/** Returns a time in ms that is not before {@link latestStartFor} of any person. See {@link rangeOf} for the clock. */
+export function latestStartForAll(sensor: SensorResource, clockOffsetMs?: number): number {
 	let start = Number.NEGATIVE_INFINITY;
 	for (const [room, sharing] of usableSharing(sensor)) {
 		let joinedAt = Number.NEGATIVE_INFINITY;
@@ -203,7 +203,7 @@ export function latestStartForAll(sensor: SensorResource, clockOffsetMs: number)
 }
 
 /** Hosts and visitors have no time of joining, and a member who was there when the sharing began needs none. */
-function latestStart(sharing: Sharing, joinedAt: number, clockOffsetMs: number): number {
+function latestStart(sharing: Sharing, joinedAt: number, clockOffsetMs?: number): number {
 	const open = openGrant(sharing);
 	const isLate = Number.isFinite(joinedAt) && (sharing.grants[0]?.from ?? 0) < joinedAt;
 	if (open === undefined || open.from === null || !isLate) return Number.NEGATIVE_INFINITY;

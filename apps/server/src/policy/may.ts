@@ -125,24 +125,43 @@ export function historyStart(who: Identity, sensor: SensorResource, clockOffsetM
 }
 
 /**
- * Returns the device time in ms from which a sensor has been shared with a caller without a gap, live or as history. It
+ * Returns the time in ms from which a sensor has been shared with a caller without a gap, live or as history. It
  * limits the samples that a device has buffered.
  *
- * @param clockOffsetMs Server time minus device time.
+ * @param clockOffsetMs See {@link readableRanges}.
  */
-export function liveStart(who: Identity, sensor: SensorResource, clockOffsetMs: number): number {
+export function liveStart(who: Identity, sensor: SensorResource, clockOffsetMs?: number): number {
 	const reader = readerOf(who);
 	const grants = reader !== null && may(who, "see", sensor) ? liveGrantsFor(reader, sensor) : [];
 	const starts = grants.map((grant) => coveredBy(grant, clockOffsetMs).at(-1)?.from ?? NO_HISTORY);
 	return Math.min(historyStart(who, sensor, clockOffsetMs), ...starts);
 }
 
+/** Returns the server time in ms since which a sensor has been shared with a caller without a gap, and they have been a member. */
+export function clockStart(who: Identity, sensor: SensorResource): number {
+	return Math.min(historyStart(who, sensor), Math.max(liveStart(who, sensor), latestStart(who, sensor)));
+}
+
 /**
- * Returns the device time in ms before which a new member gets a signal's newest sample only if they may read it.
- *
- * @param clockOffsetMs Server time minus device time.
+ * Returns the server times for which a caller may learn how a sensor's clock has changed, in order. A period that starts
+ * at another time would reveal that the device was in use.
  */
-export function latestStart(who: Identity, sensor: SensorResource, clockOffsetMs: number): number {
+export function clockRanges(who: Identity, sensor: SensorResource): ReadableRange[] {
+	const reader = readerOf(who);
+	const grants = reader === null ? [] : grantsFor(reader, sensor);
+	return mergeRanges([
+		...readableRanges(who, sensor),
+		...grants.flatMap(({ shifted }) => shifted?.covered ?? []),
+		...clipRanges(ALL_TIME, { from: clockStart(who, sensor), to: Number.MAX_SAFE_INTEGER }),
+	]);
+}
+
+/**
+ * Returns the time in ms before which a new member gets a signal's newest sample only if they may read it.
+ *
+ * @param clockOffsetMs See {@link readableRanges}.
+ */
+export function latestStart(who: Identity, sensor: SensorResource, clockOffsetMs?: number): number {
 	const reader = readerOf(who);
 	if (reader === null || reader.role === "admin" || readsAll(reader, sensor)) return ALL_HISTORY;
 	return latestStartFor(reader, sensor, clockOffsetMs);

@@ -37,6 +37,8 @@ export class VisibleSensors {
 	readonly seesLatest: (sensorId: string, deviceMs: number, clockOffsetMs: number) => boolean;
 	/** Returns the device time from which the viewer gets a device's buffer; see `liveStart`. */
 	readonly liveStart: (sensorId: string, clockOffsetMs: number) => number;
+	/** Returns the server time from which the viewer gets the periods of a device's clock; see `clockStart`. */
+	readonly clockStart: (sensorId: string) => number;
 	readonly signals: SignalAccess;
 
 	/** @param visible The only sensors that the viewer may see, or the only ones that are hidden. */
@@ -47,7 +49,9 @@ export class VisibleSensors {
 		seesLatest: VisibleSensors["seesLatest"] = () => false,
 		signals = ALL_SIGNALS,
 		liveStart: VisibleSensors["liveStart"] = historyStart,
+		clockStart: VisibleSensors["clockStart"] = historyStart,
 	) {
+		this.clockStart = clockStart;
 		this.liveStart = liveStart;
 		this.signals = signals;
 		this.historyStart = historyStart;

@@ -1,15 +1,18 @@
 import {
 	ClockMap,
 	type ClockName,
+	type ClockPeriod,
+	offsetAt,
+	periodsWithin,
 	readAttributeName,
 	recordedPeriods,
 	SensoctoError,
 } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { knowsSignal } from "../../policy/computed-values.ts";
-import { intersectRanges } from "../../policy/grants.ts";
+import { intersectRanges, mergeRanges } from "../../policy/grants.ts";
 import type { Identity } from "../../policy/identity.ts";
-import { ALL_HISTORY, latestRanges, may, readableRanges, seesLatest } from "../../policy/may.ts";
+import { ALL_HISTORY, clockRanges, latestRanges, may, readableRanges, seesLatest } from "../../policy/may.ts";
 import type { SensorResource } from "../../policy/resources.ts";
 import type { AuditLog } from "../../storage/audit/audit-log.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
@@ -85,7 +88,8 @@ interface Access extends Omit<Opening, "attributeId"> {
  * 2. A caller may know a signal if the policy reveals its name, or if it has a sample that the caller may read.
  * 3. Grants are converted to device time with the offset that a recording has stored, or else with the sensor's latest.
  *    A clock whose offset is unknown counts as correct.
- * 4. Opening a sensor is a read for the audit log, because a stored result can replace its samples. A single signal
+ * 4. A caller's server clock has only the periods of the times that are shared with the caller.
+ * 5. Opening a sensor is a read for the audit log, because a stored result can replace its samples. A single signal
  *    writes the entry when it reads a readable time.
  */
 export class SignalOpener {
@@ -119,7 +123,8 @@ export class SignalOpener {
 		if (!(await this.#knows(access, attributeId)))
 			throw new SensoctoError("attribute_not_found", { attribute_id: name });
 		const onRead = (): void => this.#context.audit.recordRead(who, access.sensor);
-		const timeline = clock === "server" ? await this.timeline(access.sensorId, access.catalogue) : undefined;
+		const timeline =
+			clock === "server" ? await this.timeline(who, access.sensorId, access.catalogue) : undefined;
 		return this.#signal({ ...access, attributeId, name, onRead }, timeline);
 	}
 
@@ -212,17 +217,24 @@ export class SignalOpener {
 		const rows = await catalogue.signals(id, attributeIds);
 		if (rows.length === 0) return undefined;
 		const recordedOffsetMs = clockOffsets?.get(id);
-		const readableOffsetMs =
-			recordedOffsetMs ?? (await this.#latestOffset(ownership.resource(id), catalogue));
+		const latestOffsetMs = await this.#latestOffset(ownership.resource(id), catalogue);
+		const readableOffsetMs = recordedOffsetMs ?? latestOffsetMs;
 		const periods = await catalogue.clockPeriods(id);
-		const timeline = new ClockMap(
-			recorded === undefined ? periods : recordedPeriods(periods, recorded, recordedOffsetMs),
-			this.#reachedAt(id),
-		);
 		const sensor = ownership.resource(id);
-		const readable = readableRanges(who, sensor, readableOffsetMs);
+		const timeline = this.#timelineOf(
+			who,
+			sensor,
+			recorded === undefined ? periods : recordedPeriods(periods, recorded, recordedOffsetMs),
+		);
+		let readable = readableRanges(who, sensor, readableOffsetMs);
+		if (recorded !== undefined) {
+			// Filters and aligned tables look back beyond a recording, where its offset must grant nothing.
+			const allowed = [...timeline.toDeviceRanges(recorded), ...readableRanges(who, sensor, latestOffsetMs)];
+			readable = intersectRanges(readable, mergeRanges(allowed));
+		}
 		if (readable.length === 0) throw new SensoctoError("history_not_shared");
-		const access = { catalogue, readable, recordedOffsetMs, sensor, who, sensorId: id };
+		const statedOffsetMs = recordedOffsetMs ?? offsetAtEnd(who, sensor, periods);
+		const access = { catalogue, readable, sensor, statedOffsetMs, who, sensorId: id };
 		const signals: Signal[] = [];
 		for (const row of rows) {
 			const opening = { ...access, row, attributeId: row.attribute_id };
@@ -252,7 +264,7 @@ export class SignalOpener {
 		const extentOf = (within: TimeRange) =>
 			catalogue.extent(sensorId, rows, intersectRanges(readable, [within]));
 		const extent = await (clock === "server"
-			? serverExtent(await this.timeline(sensorId, catalogue), extentOf)
+			? serverExtent(await this.timeline(who, sensorId, catalogue), extentOf)
 			: extentOf(ALL_TIME));
 		if (readable.length > 0) this.#context.audit.recordRead(who, sensor);
 		return extent;
@@ -263,9 +275,17 @@ export class SignalOpener {
 		return new SignalCatalogue(this.#context);
 	}
 
-	/** Returns the map between a sensor's clock and the server's. It checks no permission. */
-	async timeline(sensorId: string, catalogue = this.catalogue()): Promise<ClockMap> {
-		return new ClockMap(await catalogue.clockPeriods(sensorId), this.#reachedAt(sensorId));
+	/** Returns a caller's map between a sensor's clock and the server's. */
+	async timeline(who: Identity, sensorId: string, catalogue = this.catalogue()): Promise<ClockMap> {
+		const periods = await catalogue.clockPeriods(sensorId);
+		return this.#timelineOf(who, this.#context.ownership.resource(sensorId), periods);
+	}
+
+	#timelineOf(who: Identity, sensor: SensorResource, periods: readonly ClockPeriod[]): ClockMap {
+		if (periods.length === 0) return new ClockMap([], 0);
+		const ranges = clockRanges(who, sensor);
+		const reachedAt = Math.min(this.#reachedAt(sensor.id), ranges.at(-1)?.to ?? 0);
+		return new ClockMap(periodsWithin(periods, ranges), reachedAt);
 	}
 
 	/** Returns the server time until which a device has sent. A clock that was set back claims no samples after it. */
@@ -277,8 +297,8 @@ export class SignalOpener {
 	/** Returns the clock of a request that edits a sensor's samples. It checks no permission. */
 	async editClock(sensorId: string, clock: ClockName): Promise<EditClock> {
 		const catalogue = this.catalogue();
-		const timeline = clock === "server" ? await this.timeline(sensorId, catalogue) : new ClockMap([], 0);
-		return new EditClock(timeline, async (range) => {
+		const periods = clock === "server" ? await catalogue.clockPeriods(sensorId) : [];
+		return new EditClock(new ClockMap(periods, this.#reachedAt(sensorId)), async (range) => {
 			await catalogue.settle();
 			return (await catalogue.extent(sensorId, await catalogue.signals(sensorId), [range])) !== null;
 		});
@@ -349,6 +369,16 @@ export class SignalOpener {
 		if (knowsSignal(who, sensor, attributeId, await catalogue.lastTime(sensor.id, attributeId))) return true;
 		return catalogue.hasSamples({ attributeId, row, sensorId: sensor.id }, readable);
 	}
+}
+
+/** Returns the offset in ms at which a caller's access has ended, if it has, and if the clock was ever wrong. */
+function offsetAtEnd(
+	who: Identity,
+	sensor: SensorResource,
+	periods: readonly ClockPeriod[],
+): number | undefined {
+	const endMs = periods.length === 0 ? undefined : readableRanges(who, sensor).at(-1)?.to;
+	return Number.isFinite(endMs) ? Math.round(offsetAt(periods, endMs!)) : undefined;
 }
 
 function readsAllTimes(who: Identity, sensor: SensorResource): boolean {

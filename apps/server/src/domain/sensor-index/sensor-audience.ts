@@ -5,6 +5,7 @@ import { type Sharing, someResumed } from "../../policy/grants.ts";
 import { actorOf, type Identity, personOf, readerOf } from "../../policy/identity.ts";
 import {
 	ALL_HISTORY,
+	clockStart,
 	historyStart,
 	latestStart,
 	liveStart,
@@ -64,6 +65,7 @@ export class SensorAudience {
 			(id, deviceMs, clockOffsetMs) => seesLatest(who, sensors.resource(id), deviceMs, clockOffsetMs),
 			this.#signalAccess(who),
 			(id, clockOffsetMs) => liveStart(who, sensors.resource(id), clockOffsetMs),
+			(id) => clockStart(who, sensors.resource(id)),
 		);
 		this.#visibleSets.set(visibleSensors, who);
 		return visibleSensors;

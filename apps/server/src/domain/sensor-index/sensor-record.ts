@@ -192,7 +192,10 @@ export class SensorRecord {
 	/** Replaces the periods. Only `SensorClocks` calls it. */
 	setClock(clock: StoredClock | undefined): void {
 		this.storedClock = clock;
-		this.listedPeriods = clock?.periods.slice(-LISTED_PERIODS);
+		this.listedPeriods = clock?.periods
+			.slice(-LISTED_PERIODS)
+			// The first period also applies to earlier times. Without its start, most sensors' lists suit every viewer.
+			.map((period, index) => (index === 0 && !period.drifts ? { ...period, from: 0 } : period));
 	}
 
 	/** Adds an attribute to {@link interrupted}. */

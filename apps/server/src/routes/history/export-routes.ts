@@ -193,7 +193,7 @@ async function recordedClocks(access: RecordingAccess, who: Identity, id: string
 	};
 }
 
-/** A recording's offsets also convert the grants, so they must not apply outside its times. */
+/** Returns the requested range, within the recording's times. */
 function rangeOf(query: Query, recording: RecordedClocks | undefined): TimeRange {
 	const range = readRange(query);
 	if (recording === undefined) return range;

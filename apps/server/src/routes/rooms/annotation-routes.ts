@@ -110,7 +110,7 @@ export async function annotationRoutes(
 			const range = rangeOf(query);
 			if (query.clock === "server")
 				return { annotations: await annotations.ofSensor(identity, params.id, range) };
-			const timeline = await opener.timeline(params.id);
+			const timeline = await opener.timeline(identity, params.id);
 			const notes = (await annotations.ofSensor(identity, params.id, rangeOf({}))).map((note) =>
 				withTimes(note, (time) => timeline.toDevice(time)),
 			);
@@ -142,7 +142,8 @@ export async function annotationRoutes(
 				throw new SensoctoError("validation_failed", { received: phrase`follows_samples needs a sensor_id` });
 			if (note.sensor_id === null && query.clock === "device")
 				throw new SensoctoError("validation_failed", { received: phrase`clock=device needs a sensor_id` });
-			const timeline = query.clock === "device" ? await opener.timeline(note.sensor_id!) : undefined;
+			const timeline =
+				query.clock === "device" ? await opener.timeline(identity, note.sensor_id!) : undefined;
 			const toServer = (time: number): number =>
 				Math.min(Math.max(0, timeline!.toServer(time)), LIMITS.timestampMs);
 			const { display_name: name, id } = await me.view(identity);

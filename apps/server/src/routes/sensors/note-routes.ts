@@ -37,7 +37,7 @@ export function noteRoutes(app: TypedApp, context: NoteRoutesContext): void {
 	): Promise<SensorNoteList["annotations"]> {
 		const notes = await annotations.notesOf(who, (await me.view(who)).id, id);
 		if (clock === "server") return notes;
-		const timeline = await opener.timeline(id);
+		const timeline = await opener.timeline(who, id);
 		return notes.map((note) => withTimes(note, (time) => timeline.toDevice(time)));
 	}
 

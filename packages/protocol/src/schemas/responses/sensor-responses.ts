@@ -111,7 +111,7 @@ export const sensorSummarySchema = z.object({
 		.readonly()
 		.optional()
 		.describe(
-			"The latest periods of the device's clock, oldest first. Absent if it has always been correct.",
+			"The latest periods of the device's clock, oldest first, since the sensor has been shared with the caller. Absent if it was correct all that time.",
 		),
 	dropped: z
 		.object({ at: instant, samples: z.number() })
@@ -180,7 +180,7 @@ export const historySchema = z.object({
 		.number()
 		.nullable()
 		.describe(
-			"Server time minus device time when the newest of the samples were stored. 0 on the server's clock.",
+			"Server time minus device time when the newest of the samples were stored, or null without samples. 0 on the server's clock.",
 		),
 	outages: z
 		.array(

@@ -57,10 +57,20 @@ class BusyClock extends FakeClock {
 	}
 }
 
+const hasPeriods = ({ clock_periods }: SensorSummary): boolean => clock_periods !== undefined;
+
 async function start(clock = new FakeClock()) {
 	const registry = new Registry<SensorRecord>();
 	const attention = new AttentionTable();
-	const agent = new SensorsStateAgent(registry, attention, new Set());
+	const agent = new SensorsStateAgent(
+		registry,
+		attention,
+		new Set(),
+		undefined,
+		undefined,
+		undefined,
+		hasPeriods,
+	);
 	await new Supervisor("root", { strategy: "one_for_one", clock }, [
 		{ id: "agent", create: () => agent },
 	]).start();
@@ -254,6 +264,48 @@ describe("SensorsStateAgent", () => {
 		await clock.advance(250);
 		for (const { list } of [some, all]) expect(list.get("shared")).toMatchObject({ status: "online" });
 	});
+
+	it.each(["whole", "changes"] as const)(
+		"lists a viewer only the clock periods since their start (%s)",
+		async (mode) => {
+			const { add, agent, clock } = await start();
+			const record = add("a");
+			const setClock = (...starts: number[]): void => {
+				const periods = starts.map((from) => ({ from, offset_ms: 10 * from, source: "measured" as const }));
+				record.setClock({ periods, edits: 0, at: 0 });
+			};
+			setClock(1, 2, 3);
+			const followers = [ALL_HISTORY, 5].map((startMs) =>
+				new Follower(
+					mode,
+					new VisibleSensors(
+						["a"],
+						() => {},
+						() => startMs,
+					),
+				).join(agent),
+			);
+			const listed = () =>
+				followers.map(({ list }) =>
+					list
+						.get("a")!
+						.clock_periods!.map(({ from, offset_ms }) => `${from}:${offset_ms}`)
+						.join(),
+				);
+			expect(listed()).toEqual(["0:10,2:20,3:30", "0:30"]);
+
+			record.status = "online";
+			agent.changed(record, "state");
+			await clock.advance(250);
+			expect(listed()).toEqual(["0:10,2:20,3:30", "0:30"]);
+			expect(followers[1]!.updates.at(-1)!.sensors).toHaveLength(mode === "whole" ? 1 : 0);
+
+			setClock(1, 2, 3, 7);
+			agent.changed(record, "state");
+			await clock.advance(250);
+			expect(listed()).toEqual(["0:10,2:20,3:30,7:70", "0:30,7:70"]);
+		},
+	);
 
 	it("publishes no insignificant changes, and clears its state when the last subscriber leaves", async () => {
 		const { add, agent, clock } = await start();

@@ -16,6 +16,7 @@ import type { Registry } from "../../sensor-index/registry.ts";
 import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 import { visibleRecords } from "../../sensor-index/visible-records.ts";
 import { joinChunks, jsonChunks } from "./json-chunks.ts";
+import { withPeriodsSince } from "./listed-periods.ts";
 import { summarise, withListedSignals, withoutValues } from "./summarise.ts";
 
 /** A subscriber of the directory. It receives JSON that is serialised once for all listeners of the same mode. */
@@ -93,6 +94,7 @@ export class SensorsStateAgent implements Worker {
 	readonly #noticed: (record: SensorRecord) => void;
 	readonly #redact: (summary: SensorSummary) => SensorSummary;
 	readonly #isSameForAll: (redacted: SensorSummary) => boolean;
+	readonly #hasPersonalPeriods: (summary: SensorSummary) => boolean;
 	/** Sensors of which a listener has received only some signals or values. A difference would not add the others. */
 	readonly #partlyListed = new Set<string>();
 
@@ -100,7 +102,8 @@ export class SensorsStateAgent implements Worker {
 	 * @param listeners The sensors part owns this set, so that subscriptions survive a crash of the agent.
 	 * @param noticed Called immediately on every state change.
 	 * @param redact Removes the values that must not be published.
-	 * @param isSameForAll Whether every viewer of a sensor gets all of its redacted summary.
+	 * @param isSameForAll Whether every viewer of a sensor gets all signals and values of its redacted summary.
+	 * @param hasPersonalPeriods Whether the viewers of a sensor get different clock periods.
 	 */
 	constructor(
 		registry: Registry<SensorRecord>,
@@ -109,7 +112,9 @@ export class SensorsStateAgent implements Worker {
 		noticed: (record: SensorRecord) => void = () => {},
 		redact: (summary: SensorSummary) => SensorSummary = (summary) => summary,
 		isSameForAll: (redacted: SensorSummary) => boolean = () => true,
+		hasPersonalPeriods: (summary: SensorSummary) => boolean = () => false,
 	) {
+		this.#hasPersonalPeriods = hasPersonalPeriods;
 		this.#isSameForAll = isSameForAll;
 		this.#redact = redact;
 		this.#noticed = noticed;
@@ -177,9 +182,11 @@ export class SensorsStateAgent implements Worker {
 
 	/** Returns the full list for a listener that missed an update, or undefined as in {@link follow}. */
 	fullList(listener: DirectoryListener): Buffer | undefined {
-		const key = keyOf(listener.visibleSensors);
-		if (!this.#fullLists.has(key)) this.#beginWriting(listener.visibleSensors);
-		const whole = this.#fullLists.get(key);
+		const { visibleSensors } = listener;
+		const written = (): Buffer | undefined =>
+			this.#fullLists.get(keyOf(visibleSensors)) ?? this.#fullLists.get(ownKeyOf(visibleSensors));
+		if (written() === undefined) this.#beginWriting(visibleSensors);
+		const whole = written();
 		if (whole === undefined || this.#turnBytes > TURN_BYTES) {
 			this.#waiting.add(listener);
 			return undefined;
@@ -213,7 +220,12 @@ export class SensorsStateAgent implements Worker {
 		if (this.#isWriting) return;
 		this.#isWriting = true;
 		const chunks: Buffer[] = [];
-		const writing = jsonChunks(this.#summaries(visibleSensors));
+		let isPersonal = false;
+		const writing = jsonChunks(
+			this.#summaries(visibleSensors, () => {
+				isPersonal = true;
+			}),
+		);
 		const isWritten = (): boolean => {
 			// Take two steps, so that a list of one chunk (the usual case) is completed in a single call.
 			for (let step = 0; step < 2; step++) {
@@ -223,7 +235,7 @@ export class SensorsStateAgent implements Worker {
 			}
 			if (!this.#isWriting)
 				this.#fullLists.set(
-					keyOf(visibleSensors),
+					(isPersonal ? ownKeyOf : keyOf)(visibleSensors),
 					joinChunks('"full":true,"sensors":[', chunks, '],"removed":[]'),
 				);
 			return !this.#isWriting;
@@ -238,8 +250,10 @@ export class SensorsStateAgent implements Worker {
 	/**
 	 * Yields the last published summary of each visible sensor, or a new summary if the sensor has no pending change.
 	 * Pending changes are sent later as differences from these summaries.
+	 *
+	 * @param onPersonal Called for a summary whose clock periods depend on the viewer.
 	 */
-	*#summaries(visibleSensors: VisibleSensors | null): Generator<SensorSummary> {
+	*#summaries(visibleSensors: VisibleSensors | null, onPersonal: () => void): Generator<SensorSummary> {
 		for (const record of visibleRecords(this.#registry, visibleSensors)) {
 			const isUnpublished = this.#changed.has(record) || this.#paced.has(record);
 			const published = this.#published.get(record);
@@ -248,13 +262,18 @@ export class SensorsStateAgent implements Worker {
 			// A new sensor that awaits publication is not added to `#published`, so that other listeners still receive it as
 			// new.
 			if (published === undefined && !isUnpublished) this.#published.set(record, summary);
+			if (this.#hasPersonalPeriods(summary)) onPersonal();
 			yield this.#listed(this.#redact(summary), visibleSensors);
 		}
 	}
 
-	/** Returns a redacted summary with the signals and values that a viewer gets. */
-	#listed(summary: SensorSummary, visibleSensors: VisibleSensors | null): SensorSummary {
-		if (visibleSensors === null || this.#isSameForAll(summary)) return summary;
+	/** Returns a redacted summary with the signals, values and clock periods that a viewer gets. */
+	#listed(redacted: SensorSummary, visibleSensors: VisibleSensors | null): SensorSummary {
+		if (visibleSensors === null) return redacted;
+		const summary = this.#hasPersonalPeriods(redacted)
+			? withPeriodsSince(redacted, visibleSensors.clockStart(redacted.sensor_id))
+			: redacted;
+		if (this.#isSameForAll(summary)) return summary;
 		this.#partlyListed.add(summary.sensor_id);
 		const { clock_offset_ms, sensor_id } = summary;
 		return withoutValues(
@@ -335,11 +354,15 @@ export class SensorsStateAgent implements Worker {
 		const differing = fields({ sensors: fresh, removed, changes });
 		const isEmpty = fresh.length + changes.length + removed.length === 0;
 		const ids = [...known.map(({ id }) => id), ...removed];
-		const isSameForAll = fresh.every((sensor) => this.#isSameForAll(sensor));
+		const hasSameValues = fresh.every((sensor) => this.#isSameForAll(sensor));
+		const isSameForAll = {
+			whole: hasSameValues && !sensors.some(this.#hasPersonalPeriods),
+			changes: hasSameValues && !fresh.some(this.#hasPersonalPeriods),
+		};
 		for (const listener of this.#listeners) {
 			const { mode, visibleSensors } = listener;
 			if (mode === "changes" && isEmpty) continue;
-			if (visibleSensors === null || (isSameForAll && ids.every((id) => visibleSensors.sees(id))))
+			if (visibleSensors === null || (isSameForAll[mode] && ids.every((id) => visibleSensors.sees(id))))
 				listener.update(mode === "whole" ? whole() : differing());
 			else {
 				const seen = onlyVisible(
@@ -381,7 +404,10 @@ export class SensorsStateAgent implements Worker {
 		records.forEach((record, i) => {
 			const sensor = sensors[i]!;
 			const before = this.#published.get(record);
-			if (this.#partlyListed.delete(record.id) || before === undefined || !this.#isSameForAll(sensor)) {
+			const isPersonal =
+				!this.#isSameForAll(sensor) ||
+				(before?.clock_periods !== sensor.clock_periods && this.#hasPersonalPeriods(sensor));
+			if (this.#partlyListed.delete(record.id) || before === undefined || isPersonal) {
 				fresh.push(sensor);
 				this.#published.set(record, sensor);
 				return;
@@ -397,6 +423,9 @@ export class SensorsStateAgent implements Worker {
 }
 
 const keyOf = (visibleSensors: VisibleSensors | null): string => visibleSensors?.key ?? "";
+
+/** Returns the key of a list that no other viewer may get. */
+const ownKeyOf = (visibleSensors: VisibleSensors | null): string => String(visibleSensors?.serial ?? "");
 
 /** Returns the visible part of an update, or undefined if that is empty. */
 function onlyVisible(
