@@ -10,7 +10,7 @@ export {
 	WRITERS,
 } from "./export/writers.ts";
 export { RESTING_CONTEXT_MS, restingValue } from "./mean/resting-value.ts";
-export { type DescribedSignal, kindOf, MIN_CHANNEL_HZ } from "./mean/signal-kind.ts";
+export { kindOf, MIN_CHANNEL_HZ } from "./mean/signal-kind.ts";
 export {
 	isEvenlySampled,
 	isEvent,

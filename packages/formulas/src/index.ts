@@ -1,7 +1,7 @@
 export type { Evaluation } from "./evaluation.ts";
 export { Formula } from "./formula.ts";
 export { FormulaError, type Span } from "./formula-error.ts";
-export { type Cutoff, cutoffsOf } from "./language/cutoffs.ts";
+export { cutoffsOf } from "./language/cutoffs.ts";
 export { inputNamesOf } from "./language/input-names.ts";
 export { FORMULA_LIMITS } from "./limits.ts";
 export { type InputSource, readFormula } from "./read-formula.ts";
