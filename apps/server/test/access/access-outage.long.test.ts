@@ -64,7 +64,7 @@ it("delivers an alarm by email during an outage", async () => {
 		await push(device, "sensor:pulse", "data", { data: { heartrate: 190 } });
 		await device.received.find(({ event }) => event === "alarms", "the alarm");
 		await waitUntil(async () =>
-			(await mailsTo(rig.server, ann.email)).some((text) => text.includes("is 190")),
+			(await mailsTo(rig.server, ann.email)).some((text) => text.includes("reached 190")),
 		);
 	});
 });
@@ -121,7 +121,7 @@ it("evaluates devices that send requests or reconnect with a recent token during
 		await publish(872);
 		await expect
 			.poll(async () => String(await mailsTo(rig.server, ann.email)), { timeout: 20_000 })
-			.toMatch(/is 87[12].*is 87[12]/s);
+			.toMatch(/reached 87[12].*reached 87[12]/s);
 	});
 	await rig.healthy();
 });

@@ -72,7 +72,7 @@ it("sends no alarm values to a banned user or a removed member", async () => {
 	await ann.ok("DELETE", `${removed.path}/members/${removed.user.id}`);
 	await ann.feed("ecg", { heartrate: 181 });
 	const isMailed = async ({ email }: Caller) =>
-		(await mailsTo(server, email)).some((text) => text.includes("is 181"));
+		(await mailsTo(server, email)).some((text) => text.includes("reached 181"));
 	await waitUntil(() => isMailed(ann));
 	expect([await isMailed(banned.user), await isMailed(removed.user)]).toEqual([false, false]);
 	expect((await removed.user.ok("PATCH", `/api/me/thresholds/${ids[1]}`, {})).threshold).toMatchObject({

@@ -182,6 +182,14 @@ describe("DeviceClock", () => {
 		expect(interpret(clock, every(1_000, 3, NOW / 1_000), 1_000)).toEqual([0, 1_000, 2_000]);
 	});
 
+	it.each([60, 300, 900, 3_600])(
+		"keeps an old backlog's dates if a step of %i s takes as many ms",
+		(step) => {
+			const seconds = every(step, 8, Math.floor((NOW - 300 * DAY_MS) / 1_000));
+			expect(interpret(new DeviceClock(), seconds, step)).toEqual(seconds.map((each) => each * 1_000 - NOW));
+		},
+	);
+
 	it("believes Unix seconds from a board that has sent an uptime of weeks", () => {
 		const clock = new DeviceClock();
 		interpret(clock, every(1_000, 3, WEEKS_MS), 1_000, NOW - 3_000);

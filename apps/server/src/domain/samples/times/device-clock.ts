@@ -16,6 +16,9 @@ const MONTH_MS = 31 * DAY_MS;
 /** An exact timestamp in seconds is a date up to this far ahead, in ms. */
 const EXACT_AHEAD_MS = 10 * YEAR_MS;
 
+/** For how many ms the requests of a backlog can have the pace of an uptime by chance. */
+const BACKLOG_PACE_MS = 30_000;
+
 /** The fraction by which a board's counter may run fast. */
 const MAX_DRIFT = 0.01;
 
@@ -53,6 +56,8 @@ export class DeviceClock implements SampleClock {
 	readonly #asUptime: SteadyDelay;
 	/** The arrival time of the last frame. */
 	#arrived = Number.NaN;
+	/** The newest timestamp of the last frame, as it was sent. */
+	#reported = Number.NaN;
 	#isFirstFrame = true;
 	/** The last frame's date if it was more than a day ahead of the clock, in ms. */
 	#strayMs = Number.POSITIVE_INFINITY;
@@ -75,6 +80,7 @@ export class DeviceClock implements SampleClock {
 		this.#uptime = before.#uptime && new UptimeClock(before.#uptime);
 		this.#strayMs = before.#strayMs;
 		this.#arrived = before.#arrived;
+		this.#reported = before.#reported;
 		this.#leastLateMs = before.#leastLateMs;
 		this.#wasSetBack = before.#wasSetBack;
 		this.#earlier.push(...before.#earlier);
@@ -147,6 +153,7 @@ export class DeviceClock implements SampleClock {
 		if (this.#isFirstFrame) this.firstTimestamp = first;
 		this.frame++;
 		this.#arrived = arrived;
+		this.#reported = reported;
 		const isUnchanged = this.addedMs === 0 && reported >= EARLIEST_DATE_MS;
 		this.isSteady = isUnchanged && verdict === "on time";
 		this.#conclude(verdict, offsetMs, arrived);
@@ -209,8 +216,11 @@ export class DeviceClock implements SampleClock {
 		// A backlog has raised the offset, and the counter makes up for that afterwards.
 		const maxLeadMs = slackMs + this.offsetMs + (this.isKnown ? MAX_DRIFT * (arrived - this.#arrived) : 0);
 		if (lagMs !== null && (isRecent ? Math.abs(lagMs) < MINUTE_MS : lagMs > -maxLeadMs)) return false;
-		const countsMs = this.#asUptime.observe(arrived - reported, arrived) > 0;
-		return isRecent || !countsMs;
+		const steadyMs = this.#asUptime.observe(arrived - reported, arrived);
+		// A backlog with a reading every 15 minutes has the pace of an uptime if each request takes 900 ms.
+		const step = reported - this.#reported;
+		const isLoggerStep = step % 60 === 0 && step % 1_000 !== 0;
+		return isRecent || steadyMs <= (isLoggerStep ? BACKLOG_PACE_MS : 0);
 	}
 
 	#observeDate(date: number, first: number, arrived: number, attributeId: string): Verdict {
