@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { type Grant, latestStartForAll, type ReadableRange, UNLIMITED } from "./grants.ts";
-import { latestRanges, latestStart, may, readableRanges, seesLatest } from "./may.ts";
+import { latestRanges, latestStart, liveStart, may, readableRanges, seesLatest } from "./may.ts";
 import { followShift } from "./shifted-grants.ts";
 import { room, sensor, shared, user } from "./testing/fixtures.ts";
 
@@ -46,6 +46,13 @@ const callers = fc.constantFrom(user("ann"), user("zoe"), user("stranger"), user
 
 const isIn = (ranges: readonly ReadableRange[], time: number) =>
 	ranges.some(({ from, to }) => from <= time && time <= to);
+
+it("gives a new member none of a device's buffer from before they joined", () => {
+	const joined = { ...room(false, { ann: "member", zoe: "member" }), joinedAt: new Map([["ann", 50]]) };
+	const open = { ...UNLIMITED, audience: "members", from: 10, deviceFrom: 10 };
+	const resource = sensor({ owner: "zoe", visibility: "room", rooms: [[joined, shared("zoe", {}, [open])]] });
+	expect(liveStart(user("ann"), resource, 0)).toBe(50);
+});
 
 it("covers exactly the samples that a live viewer gets as the newest, or may read", () => {
 	fc.assert(

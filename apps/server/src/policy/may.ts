@@ -134,7 +134,8 @@ export function liveStart(who: Identity, sensor: SensorResource, clockOffsetMs?:
 	const reader = readerOf(who);
 	const grants = reader !== null && may(who, "see", sensor) ? liveGrantsFor(reader, sensor) : [];
 	const starts = grants.map((grant) => coveredBy(grant, clockOffsetMs).at(-1)?.from ?? NO_HISTORY);
-	return Math.min(historyStart(who, sensor, clockOffsetMs), ...starts);
+	const sinceJoining = Math.max(Math.min(...starts), latestStart(who, sensor, clockOffsetMs));
+	return Math.min(historyStart(who, sensor, clockOffsetMs), sinceJoining);
 }
 
 /** Returns the server time in ms since which a sensor has been shared with a caller without a gap, and they have been a member. */
