@@ -111,6 +111,8 @@ function paceOfArrivals(times: Float64Array): EvenPace | null {
 	if (losses > maxLosses || creepMs > MAX_DEVIATION * arrivalMs * ends.length) return null;
 	const rateHz = rateOf(segments);
 	if (!isSteady(segments, rateHz)) return null;
+	// In a short signal, one loss lengthens most spans, and the estimate then explains more time than has passed.
+	if (maxLosses === 0 && delaysOf(times, ends, 1_000 / rateHz).at(-1)! < -arrivalMs) return null;
 	if (wanderMs(delaysOf(times, ends, 1_000 / rateHz)) > MAX_WANDER * arrivalMs) return null;
 	return { rateHz: roundedRateHz(rateHz), arrivalMs };
 }
