@@ -14,7 +14,7 @@ import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 import type { FormulaReader } from "../formula-reader.ts";
 import type { FormulaStatuses } from "../formula-statuses.ts";
 import type { FormulaStore } from "../formula-store.ts";
-import { inputSensorIds, type SavedFormula } from "../saved-formula.ts";
+import { inputSensorIds, resultRateHz, type SavedFormula } from "../saved-formula.ts";
 import type { FormulaBacklogs } from "./formula-backlogs.ts";
 import { InputLeases } from "./input-leases.ts";
 import { LiveEvaluation } from "./live-evaluation.ts";
@@ -69,6 +69,8 @@ export class FormulaRun implements Worker {
 	/** The status and the readable times, and the inputs' clock offsets, on which the results depend. */
 	#access = "";
 	#offsets: readonly number[] = [];
+	/** The results of a waveform have the times of its samples, so an inferred offset changes none of them. */
+	#followsWaveform = false;
 	#hasAlarms = false;
 	#isRechecking = false;
 
@@ -106,6 +108,7 @@ export class FormulaRun implements Worker {
 		this.#loading = undefined;
 		this.#evaluation = undefined;
 		this.#formula = formula;
+		this.#followsWaveform = resultRateHz(formula) !== null;
 		this.#access = this.#presentAccess();
 		this.#offsets = this.#presentOffsets();
 		this.#results = new LiveResults(this.#context, this.#record, this.#formula);
@@ -266,6 +269,9 @@ export class FormulaRun implements Worker {
 
 	#presentOffsets(): number[] {
 		const { registry } = this.#context;
-		return inputSensorIds(this.#formula).flatMap((id) => Object.values(presentOffsets(registry.lookup(id))));
+		return inputSensorIds(this.#formula).flatMap((id) => {
+			const { appliedMs, inferredMs } = presentOffsets(registry.lookup(id));
+			return [appliedMs, this.#followsWaveform ? 0 : inferredMs];
+		});
 	}
 }
