@@ -80,9 +80,13 @@ describe("the audit log", () => {
 		await ann.ok("DELETE", "/api/sensors/deleted/data?attribute=temperature");
 		const actions = async () => (await entries()).filter(({ entity_id }) => entity_id === "deleted");
 		for (const changes of [{ attribute: "heartrate", from: 1_000 }, { attribute: "temperature" }])
-			await expect
-				.poll(actions)
-				.toContainEqual(expect.objectContaining({ actor: "Ann", action: "remove samples", changes }));
+			await expect.poll(actions).toContainEqual(
+				expect.objectContaining({
+					actor: "Ann",
+					action: "remove samples",
+					changes: { ...changes, clock: "device" },
+				}),
+			);
 		await ann.ok("DELETE", "/api/sensors/deleted");
 		await expect.poll(actions).toContainEqual(expect.objectContaining({ actor: "Ann", action: "remove" }));
 	});

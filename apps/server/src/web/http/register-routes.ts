@@ -116,7 +116,7 @@ export async function registerRoutes(
 /** The fields whose text the audit log stores. Any other text may be a secret, such as a webhook URL or a room code. */
 const LOGGED_TEXTS = new Set([
 	...["name", "sensor_name", "display_name", "color", "unit", "scenario", "mode", "level"],
-	...["sensor_id", "attribute", "attribute_id", "from", "to"],
+	...["sensor_id", "attribute", "attribute_id", "from", "to", "clock"],
 	...["role", "visibility", "history", "live_audience", "history_audience", "guest_retention"],
 ]);
 
