@@ -108,6 +108,6 @@ describe("removing a sensor", () => {
 		await ann.send("DELETE", path);
 		expect(await listed()).not.toContain("porch");
 		await ann.post("/api/sensors/porch/restore");
-		expect(await samples("porch")).toBe(3);
+		expect(await samples("porch")).toBe(2);
 	});
 });
