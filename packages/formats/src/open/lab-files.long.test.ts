@@ -651,4 +651,5 @@ describe("measures a rate", () => {
 it("measures a short signal that has lost one sample", () => {
 	const seconds = [0, 1, 2, 3, 4, 5, 6, 7, 9, 10, 11, 12, 13, 14];
 	expect(measuredRateHz(Float64Array.from(seconds, (second) => 1_000 * second))).toBe(1);
+	expect(measuredRateHz(Float64Array.of(0, 10, 30, 40))).toBe(100);
 });

@@ -5,6 +5,9 @@ import { agrees, distancesOf, LOOP_HZ, MAX_PACKET_MS, packetPaceOf, sumOf } from
 /** Fast samples that cover less than this may be a single packet, in ms. */
 const MIN_SPAN_MS = 100;
 
+/** Among fewer intervals, a lost sample lengthens the mean interval so much that it looks like jitter. */
+const MIN_CLOCK_STEPS = 8;
+
 /** A block whose rate differs from the first estimate by more than this fraction contains a pause. */
 const MAX_DEVIATION = 0.02;
 
@@ -19,7 +22,8 @@ const MAX_DEVIATION = 0.02;
  */
 export function measuredRateHz(times: Float64Array, declaredHz: number | null = null): number | null {
 	const ascending = times[0]! > times.at(-1)! ? times.toReversed() : times;
-	const rateHz = clockRateHz(ascending, declaredHz) ?? meanRateHz(times, declaredHz);
+	const clockHz = times.length > MIN_CLOCK_STEPS ? clockRateHz(ascending, declaredHz) : null;
+	const rateHz = clockHz ?? meanRateHz(times, declaredHz);
 	if (rateHz === null || declaredHz === null || agrees(declaredHz, rateHz)) return rateHz;
 	const mayBeOnePacket = rateHz > LOOP_HZ && (1_000 * times.length) / rateHz < MIN_SPAN_MS;
 	return mayBeOnePacket ? null : rateHz;
