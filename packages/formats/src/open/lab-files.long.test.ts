@@ -648,8 +648,13 @@ describe("measures a rate", () => {
 	});
 });
 
-it("measures a short signal that has lost one sample", () => {
-	const seconds = [0, 1, 2, 3, 4, 5, 6, 7, 9, 10, 11, 12, 13, 14];
-	expect(measuredRateHz(Float64Array.from(seconds, (second) => 1_000 * second))).toBe(1);
+it("measures a short signal with one gap, wherever it is", () => {
+	for (const rateHz of [1, 250, 360, 2_000])
+		for (const count of [12, 13, 18, 19, 70])
+			for (let gapAt = 0; gapAt < count; gapAt++)
+				for (const lost of [1, 2, 5]) {
+					const timeOf = (_, at) => ((at + (at > gapAt ? lost : 0)) * 1_000) / rateHz;
+					expect(measuredRateHz(Float64Array.from({ length: count }, timeOf))).toBe(rateHz);
+				}
 	expect(measuredRateHz(Float64Array.of(0, 10, 30, 40))).toBe(100);
 });

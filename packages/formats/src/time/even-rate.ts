@@ -7,18 +7,22 @@ const MAX_GAP_SHARE = 0.05;
 /** Tolerated drift from an even grid, as a share of the duration. It is far above that of a quartz clock. */
 const MAX_DRIFT = 0.001;
 
+/** Samples that share a timestamp in whole ms are stored less than this after it, in ms. */
+const MAX_TIE_MS = 0.25;
+
 /** Returns the sampling rate in Hz of ascending times in ms that lie on an even grid, or the reason why they do not. */
 export function evenRate(times: Float64Array, declaredHz: number | null): number | "gaps" | "irregular" {
 	const steps = times.length - 1;
 	const spanMs = times[steps]! - times[0]!;
 	if (!(spanMs > 0)) return "irregular";
 	const stepMs = spanMs / steps;
+	const isInWholeMs = times.every((time) => time - Math.floor(time) < MAX_TIE_MS);
+	const maxStepMs = Math.max(MAX_STEP * stepMs, isInWholeMs ? Math.ceil(stepMs) : 0);
 	let longSteps = 0;
 	let deviationMs = 0;
 	for (let index = 1; index <= steps; index++) {
 		const time = times[index]!;
-		const roundedStepMs = Number.isInteger(time) ? Math.ceil(stepMs) : 0;
-		if (time - times[index - 1]! > Math.max(MAX_STEP * stepMs, roundedStepMs)) longSteps++;
+		if (time - times[index - 1]! > maxStepMs) longSteps++;
 		deviationMs = Math.max(deviationMs, Math.abs(time - times[0]! - index * stepMs));
 	}
 	if (longSteps > MAX_GAP_SHARE * steps) return "irregular";

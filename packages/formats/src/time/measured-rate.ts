@@ -5,8 +5,8 @@ import { agrees, distancesOf, LOOP_HZ, MAX_PACKET_MS, packetPaceOf, sumOf } from
 /** Fast samples that cover less than this may be a single packet, in ms. */
 const MIN_SPAN_MS = 100;
 
-/** Among fewer intervals, a lost sample lengthens the mean interval so much that it looks like jitter. */
-const MIN_CLOCK_STEPS = 8;
+/** Among fewer intervals, a loss lengthens the mean interval so much that it can look like jitter. */
+const MIN_CLOCK_STEPS = 64;
 
 /** A block whose rate differs from the first estimate by more than this fraction contains a pause. */
 const MAX_DEVIATION = 0.02;
