@@ -85,7 +85,7 @@ export class Timeline {
 				// Reading a recording again or confirming a clock can change the times.
 				const revision = $derived.by(() => {
 					const sensor = view.find(id);
-					if (!sensor) return undefined;
+					if (!sensor) return sensor;
 					return [
 						isRecording(sensor) ? sensor.last_seen_at : sensor.attributes.length,
 						clockRevision(sensor),
