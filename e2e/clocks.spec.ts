@@ -121,12 +121,12 @@ test("the viewer follows an inferred offset at the device's times, until the own
 	await logger.send([[peakMs, PEAK]]);
 	await watchTrends(page);
 	await page.goto(`/sensors/clock-inferred?window=${5 * MINUTE_MS}`);
-	const expectPeak = async (byMs: number): Promise<void> => {
-		await expect
-			.poll(() => plotted(page, PEAK))
-			.toMatchObject({ times: expect.arrayContaining([near(peakMs + byMs)]) });
-		expect(Math.abs((await plotted(page, PEAK)).toMs - byMs - Date.now())).toBeLessThan(MINUTE_MS);
-	};
+	const expectPeak = (byMs: number): Promise<void> =>
+		expect(async () => {
+			const { times, toMs } = await plotted(page, PEAK);
+			expect(times).toContainEqual(near(peakMs + byMs));
+			expect(Math.abs(toMs - byMs - Date.now())).toBeLessThan(MINUTE_MS);
+		}).toPass({ timeout: 30_000 });
 	await expectPeak(HOUR_MS);
 	const offer = page.getByTestId("clock-offer");
 	await expect(offer).toContainText(/dated (1 h|60 min) in the future/);
