@@ -38,6 +38,7 @@ async function means(sensor: string, id: string, hasFormula: boolean): Promise<u
 	const path = `/api/sensors/${sensor}/attributes/${id}`;
 	const found = [
 		await lastNumber(`sensors=${sensor}&every_ms=${HOUR_MS}&${range}`),
+		await lastNumber(`sensors=${sensor}&every_ms=${HOUR_MS}&from=${FROM - HOUR_MS}&to=${FROM}`),
 		(await owner.ok("GET", `${path}/summary?${range}`)).mean,
 		(await owner.ok("GET", `${path}/statistics?from=${DAY}&to=${DAY}&every=hour&zone=UTC`)).periods[1].mean,
 	];
@@ -123,5 +124,5 @@ it.each([
 	const rows = samples.map(([s, value]) => `${FROM + Math.round(1_000 * s)},${value}`);
 	await owner.feed(sensor, `time_ms,${id === "heading" ? "heading (°)" : id}\n${rows.join("\n")}`);
 	const expected = mean === null ? null : expect.closeTo(mean, 2);
-	expect(await means(sensor, id, hasFormula)).toEqual(Array(hasFormula ? 4 : 3).fill(expected));
+	expect(await means(sensor, id, hasFormula)).toEqual(Array(hasFormula ? 5 : 4).fill(expected));
 });

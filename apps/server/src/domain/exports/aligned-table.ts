@@ -11,6 +11,7 @@ import {
 import { DAY_MS, partitionPoint, phrase, SensoctoError } from "@sensocto/protocol";
 import { excerptOf } from "../reading/excerpt.ts";
 import { GAP_INTERVALS, type Signal, type TimeRange } from "../reading/signal.ts";
+import { TIME_STEP_MS } from "../samples/sample-chunk.ts";
 import type { Origins } from "./table-origins.ts";
 
 /** Maximum number of cells of an aligned table. A step also has a row if it has no samples. */
@@ -48,7 +49,9 @@ export async function alignSignals(
 	everyMs: number,
 	origins?: Origins,
 ): Promise<AlignedSignal[]> {
-	const places = signals.map((signal) => placeOf(signal, range, origins));
+	const places = signals
+		.map((signal) => placeOf(signal, range, origins))
+		.map((place) => withLastStep(place, everyMs));
 	const steps = await stepsOf(signals, places, everyMs);
 	const rows = steps.last - steps.first + 1;
 	if (rows * signals.length > MAX_CELLS)
@@ -81,6 +84,13 @@ function placeOf({ sensorId }: Signal, range: TimeRange, origins: Origins | unde
 	const from = Math.max(range.from, originMs + origins.elapsed.from);
 	const to = Math.min(range.to, originMs + origins.elapsed.to);
 	return { originMs, range: from <= to ? { from, to } : undefined };
+}
+
+/** Extends a range that ends where a step starts, because that step's row would otherwise be the value of one instant. */
+function withLastStep({ originMs, range }: Place, everyMs: number): Place {
+	const steps = ((range?.to ?? Number.NaN) - originMs) / everyMs;
+	const endsAtStep = range !== undefined && Math.abs(steps - Math.round(steps)) * everyMs < TIME_STEP_MS;
+	return { originMs, range: endsAtStep ? { ...range, to: range.to + everyMs - 2 * TIME_STEP_MS } : range };
 }
 
 async function stepsOf(
