@@ -75,7 +75,7 @@ export function withEvidence(periods: Periods, evidence: ClockEvidence, past: Cl
 
 	const changeMs = Math.abs(offset_ms - last.offset_ms);
 	const isMeasured = evidence.source === "measured";
-	const isSameSetting = offset_ms !== 0 && changeMs < Math.min(ON_TIME_MS, Math.abs(last.offset_ms));
+	const isSameSetting = offset_ms !== 0 && changeMs < Math.min(adjustmentMs(last), Math.abs(last.offset_ms));
 	const staysConfirmed = !isMeasured && last.source === "confirmed" && isSameSetting;
 	const period: ClockPeriod = { from, offset_ms, source: staysConfirmed ? "confirmed" : evidence.source };
 	const isUnproven = last.source === "inferred" && last.offset_ms !== 0;
@@ -102,6 +102,11 @@ export function withEvidence(periods: Periods, evidence: ClockEvidence, past: Cl
 	]);
 }
 
+/** Returns the change of an offset, in ms, below which it is a delay or an adjustment, and the owner's confirmation holds. */
+function adjustmentMs({ offset_ms }: ClockPeriod): number {
+	return Math.max(ON_TIME_MS, Math.abs(offset_ms) / 10);
+}
+
 /** Returns when a period starts whose clock was set, between the previous sample and `from`. */
 function startOfJump(periods: Periods, evidence: ClockEvidence, from: number, past: ClockPast): number {
 	const last = periods.at(-1)!;
@@ -121,7 +126,7 @@ function startOfJump(periods: Periods, evidence: ClockEvidence, from: number, pa
 
 /**
  * Confirms or withdraws the offset that was inferred for a server time, with the adjoining ones that differ from it
- * only by the samples' delay.
+ * only by an adjustment.
  *
  * @returns Undefined if the offset at that time is 0 or measured.
  */
@@ -134,7 +139,9 @@ export function withConfirmation(
 		period !== undefined && period.source !== "measured" && period.offset_ms !== 0;
 	const adjoins = (index: number): boolean => {
 		const [before, after] = [periods[index], periods[index + 1]];
-		return isOpen(before) && isOpen(after) && Math.abs(after.offset_ms - before.offset_ms) < ON_TIME_MS;
+		return (
+			isOpen(before) && isOpen(after) && Math.abs(after.offset_ms - before.offset_ms) < adjustmentMs(before)
+		);
 	};
 	let first = periods.findLastIndex(({ from }, index) => index === 0 || from <= serverMs);
 	if (!isOpen(periods[first])) return undefined;
