@@ -140,4 +140,9 @@ test("the viewer follows an inferred offset at the device's times, until the own
 	await page.getByText("Device clock").click();
 	await page.getByRole("button", { name: "Use the device's times" }).click();
 	await expectPeak(HOUR_MS);
+
+	await page.getByText("Delete samples").click();
+	await page.getByTestId("remove").click();
+	await page.getByTestId("remove-really").click();
+	await expect.poll(() => plotted(page, PEAK)).toMatchObject({ times: [] });
 });

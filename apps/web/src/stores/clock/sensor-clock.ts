@@ -53,6 +53,11 @@ export function unconfirmedMs(sensor: SensorClock): number {
 	return period?.source === "inferred" ? period.offset_ms : 0;
 }
 
+/** Returns the stored time of a sample that is measured at a server time. The viewer's live edge is there. */
+export function storedPresent(sensor: SensorClock, nowMs: number): number {
+	return nowMs - unconfirmedMs(sensor);
+}
+
 /** Returns the stored time of the newest samples minus their device time. */
 function appliedMs(sensor: SensorClock): number {
 	const period = currentPeriod(sensor);

@@ -4,6 +4,7 @@ import { Attempt } from "../../../api/attempt.svelte.ts";
 import { sensorApi } from "../../../api/sensor-api.ts";
 import { distinctLabels } from "../../../charts/readout/primary-attribute.ts";
 import { samplesEdited } from "../../../features/viewer/sample-edits.svelte.ts";
+import { storedPresent } from "../../../stores/clock/sensor-clock.ts";
 import { session } from "../../../stores/session.svelte.ts";
 import { word } from "../../../text/word.ts";
 import Problem from "../../../ui/problem.svelte";
@@ -17,7 +18,7 @@ const id = $derived(sensor.sensor_id);
 let choice = $state<RemovalChoice>({ attribute: "", period: "hour", from: "", to: "" });
 let isConfirming = $state(false);
 
-const range = $derived(rangeOf(choice, session.serverNow()));
+const range = $derived(rangeOf(choice, storedPresent(sensor, session.serverNow())));
 const labels = $derived(distinctLabels(sensor.attributes));
 const what = (attribute: string | null): string =>
 	attribute ? (labels.get(attribute) ?? attribute) : "all signals";
@@ -29,7 +30,7 @@ function ask(event: SubmitEvent): void {
 
 const remove = () =>
 	attempt.run(async () => {
-		const chosen = rangeOf(choice, session.serverNow());
+		const chosen = rangeOf(choice, storedPresent(sensor, session.serverNow()));
 		isConfirming = false;
 		if (chosen !== undefined) await sensorApi.removeSamples(id, chosen);
 		samplesEdited(id);

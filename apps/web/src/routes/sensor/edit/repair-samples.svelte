@@ -4,6 +4,7 @@ import { Attempt } from "../../../api/attempt.svelte.ts";
 import { type SampleRange, sensorApi } from "../../../api/sensor-api.ts";
 import { distinctLabels } from "../../../charts/readout/primary-attribute.ts";
 import { samplesEdited } from "../../../features/viewer/sample-edits.svelte.ts";
+import { storedPresent } from "../../../stores/clock/sensor-clock.ts";
 import { session } from "../../../stores/session.svelte.ts";
 import Problem from "../../../ui/problem.svelte";
 import RangeFields from "./range-fields.svelte";
@@ -40,7 +41,7 @@ function repair(range: SampleRange): Promise<unknown> {
 async function apply(event: SubmitEvent): Promise<void> {
 	event.preventDefault();
 	isBusy = true;
-	await attempt.run(() => repair(rangeOf(choice, session.serverNow())!));
+	await attempt.run(() => repair(rangeOf(choice, storedPresent(sensor, session.serverNow()))!));
 	samplesEdited(id);
 	isBusy = false;
 }
@@ -112,7 +113,11 @@ async function apply(event: SubmitEvent): Promise<void> {
 				<input class="input" type="number" step="any" required bind:value>
 			</label>
 		{/if}
-		<button type="submit" class="btn" disabled={isBusy || rangeOf(choice, session.serverNow()) === undefined}>
+		<button
+			type="submit"
+			class="btn"
+			disabled={isBusy || rangeOf(choice, storedPresent(sensor, session.serverNow())) === undefined}
+		>
 			Apply
 		</button>
 	</form>
