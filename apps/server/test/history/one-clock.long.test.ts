@@ -174,7 +174,8 @@ it.concurrent.each([
 		const { edit } = await owner.ok("POST", `${path}/samples/rescale?clock=server`, rescale);
 		expect({ from: Date.parse(edit.from), to: Date.parse(edit.to) }).toEqual(range);
 		// This range includes the setting of the clock.
-		await owner.ok("DELETE", `${path}/samples?clock=server&${rangeOf(all.slice(deleted, -10))}`);
+		const query = `clock=server&${rangeOf(all.slice(deleted, -10))}`;
+		const { removal } = await owner.ok("DELETE", `${path}/samples?${query}`);
 		const edited = all.map(([time, value]) => [
 			time,
 			time >= range.from && time <= range.to ? value + 1_000 : value,
@@ -183,6 +184,8 @@ it.concurrent.each([
 			...edited.slice(0, deleted),
 			...edited.slice(-10),
 		]);
+		await owner.ok("POST", `${path}/edits/${removal.id}/undo`);
+		expect(await plot(id, `clock=server&${everything}`)).toEqual(edited);
 	}),
 );
 

@@ -137,6 +137,7 @@ import { lastingSessionsMigration } from "./migrations/0820-lasting-sessions.ts"
 import { restoreJournalMigration } from "./migrations/0821-restore-journal.ts";
 import { clockPeriodsMigration } from "./migrations/0830-clock-periods.ts";
 import { dewPointsMigration } from "./migrations/0860-dew-points.ts";
+import { splitDeletionsMigration } from "./migrations/0880-split-deletions.ts";
 
 /** Migrations by name. */
 export type Migrations = Readonly<
@@ -289,4 +290,5 @@ export const MIGRATIONS: Migrations = {
 	"0821-restore-journal": { ...restoreJournalMigration, isCompatible: true },
 	"0830-clock-periods": { ...clockPeriodsMigration, isCompatible: true },
 	"0860-dew-points": { ...dewPointsMigration, isCompatible: true },
+	"0880-split-deletions": { ...splitDeletionsMigration, isCompatible: true },
 };

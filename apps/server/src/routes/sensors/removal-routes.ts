@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import { LIMITS, SensoctoError } from "@sensocto/protocol";
 import { removalSchema, sensorResponseSchema } from "@sensocto/protocol/schemas";
 import type { Ref } from "@sensocto/supervision";
@@ -92,9 +93,11 @@ export async function removalRoutes(app: TypedApp, context: RemovalRoutesContext
 		if (from !== undefined && to !== undefined) checkRange(from, to);
 		return removeEverywhere(id, async (record) => {
 			const editClock = await opener.editClock(record.id, clock);
+			const ranges = await editClock.toDeviceRanges({ fromMs: from ?? 0, toMs: to ?? FOR_EVER });
+			const deletionId = ranges.length > 1 ? randomUUID() : undefined;
 			let removal!: Removal;
-			for (const times of await editClock.toDeviceRanges({ fromMs: from ?? 0, toMs: to ?? FOR_EVER })) {
-				const limits = { ...times, attributeId: attribute ?? null };
+			for (const times of ranges) {
+				const limits = { ...times, attributeId: attribute ?? null, deletionId };
 				removal = await sensorRemovals.removeSamples(record, accountOf(identity), limits);
 			}
 			return removal;

@@ -32,7 +32,7 @@ const DELETED_WITH_ROW: Record<string, string> = {
 	past_practice_plans: "plan",
 	practice_plans: "plan",
 	recordings: "name phases",
-	removals: "attribute_id",
+	removals: "attribute_id deletion_id",
 	room_annotations: "data author_name shared_in",
 	room_guests: "guest_id blocked_code practice_grants",
 	room_memberships: "practice_grants",

@@ -82,7 +82,7 @@ export class SensorRemovals {
 	async removeSamples(
 		record: SensorRecord,
 		actorId: string | null,
-		limits: Partial<Pick<RemovalRequest, "attributeId" | "fromMs" | "toMs">> = {},
+		limits: Partial<Pick<RemovalRequest, "attributeId" | "deletionId" | "fromMs" | "toMs">> = {},
 	): Promise<Removal> {
 		const range = { ...ALL, ...limits };
 		if (isAll(range) && !record.isConnected) return this.removeSensor(record, actorId);
@@ -200,17 +200,18 @@ export class SensorRemovals {
 	}
 
 	/**
-	 * Undoes one removal, or a sensor's from the last ten minutes. A deletion of everything is the earliest that is undone,
+	 * Undoes one deletion, or a sensor's from the last ten minutes. A deletion of everything is the earliest that is undone,
 	 * so the sensor returns with the deletions and markings that it had then. Returns the undone removals.
 	 * @throws SensoctoError `removal_over`
 	 */
 	async restore(sensorId: string, removalId?: string): Promise<Removal[]> {
 		const { removals } = this.#context;
 		const all = await removals.of(sensorId);
+		const deletionId = all.find(({ id }) => id === removalId)?.deletionId ?? removalId;
 		const chosen =
 			removalId === undefined
 				? all.slice(0, all.findIndex(isAll) + 1 || all.length)
-				: all.filter(({ id }) => id === removalId);
+				: all.filter((each) => (each.deletionId ?? each.id) === deletionId);
 		if (chosen.length === 0) throw new SensoctoError("removal_over");
 		await removals.undo(sensorId, ...chosen.map(({ id }) => id));
 		await this.#revive(sensorId);

@@ -25,6 +25,8 @@ export interface RemovalRequest extends SelectedSamples {
 	readonly actorId: string | null;
 	/** Whether to remove the sensor itself as well. */
 	readonly isWhole?: boolean;
+	/** Shared by the removals of one deletion that has several, which are undone together. */
+	readonly deletionId?: string | undefined;
 }
 
 /** Removed samples that are hidden from all readers but can still be restored. */
@@ -149,6 +151,7 @@ export class Removals implements Worker {
 			fromMs: row.from_at.getTime(),
 			toMs: row.to_at.getTime(),
 			actorId: row.actor_id,
+			deletionId: row.deletion_id ?? undefined,
 			purgeAt: row.purge_at.getTime(),
 		}));
 	}
@@ -292,8 +295,8 @@ export async function removeSamples(transaction: EditTransaction, request: Remov
 async function insertRemoval(client: pg.ClientBase, request: RemovalRequest, now: number): Promise<Removal> {
 	const removal: Removal = { ...request, id: uuidV7(now), purgeAt: now + UNDO_MS };
 	await client.query(
-		`insert into removals (id, sensor_id, attribute_id, from_at, to_at, actor_id, purge_at)
-		values ($1, $2, $3, $4, $5, $6, $7)`,
+		`insert into removals (id, sensor_id, attribute_id, from_at, to_at, actor_id, purge_at, deletion_id)
+		values ($1, $2, $3, $4, $5, $6, $7, $8)`,
 		[
 			removal.id,
 			request.sensorId,
@@ -302,6 +305,7 @@ async function insertRemoval(client: pg.ClientBase, request: RemovalRequest, now
 			new Date(request.toMs),
 			request.actorId,
 			new Date(removal.purgeAt),
+			request.deletionId ?? null,
 		],
 	);
 	return removal;

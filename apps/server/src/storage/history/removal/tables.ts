@@ -19,6 +19,8 @@ export interface RemovalsTable {
 	from_at: Date;
 	to_at: Date;
 	actor_id: string | null;
+	/** Shared by the removals of one deletion that has several. */
+	deletion_id: string | null;
 	purge_at: Date;
 	created_at: Stamp;
 }
