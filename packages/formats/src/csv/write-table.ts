@@ -78,7 +78,10 @@ export function writeLongTable(exported: Exported): AsyncGenerator<Uint8Array> {
 		signals.map((signal) => {
 			const before = new Snippet(`,${cellOf(signal.sensorId)},${cellOf(signal.attributeId)},`);
 			const after = new Snippet(`,${cellOf(signal.unit ?? "")}${LINE_END}`);
-			return [signal, { before, after, writeValue: valueWriter(signal, cellOfValue) }];
+			return [
+				signal,
+				{ before, after, writeValue: valueWriter(signal, (value) => cellOfValue(value, signal)) },
+			];
 		}),
 	);
 	return mergeRows(headOf(exported, origins) + titles, signals, (out, time, cursors) => {
@@ -109,7 +112,8 @@ function columnsOf(signals: readonly ExportedSignal[]): ColumnOrigin[] {
 function writeCells(out: TextBytes, { index, page, signal }: Cursor): void {
 	const { fields, precision } = signal;
 	if (precision === "json") {
-		out.text(`,${cellOfValue(page.values[index] as JsonValue)}${",".repeat(Math.max(0, fields.length - 1))}`);
+		const cell = cellOfValue(page.values[index] as JsonValue, signal);
+		out.text(`,${cell}${",".repeat(Math.max(0, fields.length - 1))}`);
 		return;
 	}
 	const values = page.values as Float64Array;
@@ -125,7 +129,8 @@ function writeCells(out: TextBytes, { index, page, signal }: Cursor): void {
 }
 
 /** Encodes a value as a cell. Strings are written as plain text if they round-trip, and as JSON otherwise. */
-function cellOfValue(value: JsonValue): string {
+function cellOfValue(value: JsonValue, { isAligned }: ExportedSignal): string {
+	if (value === null && isAligned) return "";
 	if (typeof value === "number") return String(value);
 	const isPlain = typeof value === "string" && !LIKE_JSON.test(value) && !value.includes("\0");
 	return cellOf(isPlain ? value : JSON.stringify(value));

@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
+import { writeLongTable, writeTable } from "../csv/write-table.ts";
 import { exportedSignal } from "../testing/exported-signal.ts";
 import { inSteps } from "./in-steps.ts";
 
@@ -112,4 +113,16 @@ it("fills a long gap in bounded pages", async () => {
 		).read(),
 	);
 	expect(pages.map(({ times }) => times.length)).toEqual([2_048, 2_048, 2_048, 2_048, 1_808]);
+});
+
+it.each([
+	["wide", writeTable, (cell) => `,${cell}`],
+	["long", writeLongTable, (cell) => `,${cell},`],
+])("leaves the cell of a step without text empty in a %s table", async (_, write, ending) => {
+	const markers = exportedSignal([[11, "go"]], { attributeId: "Markers", precision: "json", unit: null });
+	const signals = [inSteps(markers, STEPS, (time) => time + 100)];
+	const chunks = [];
+	for await (const chunk of write({ signals, notes: [], nowMs: 0 })) chunks.push(Buffer.from(chunk));
+	const rows = Buffer.concat(chunks).toString().split("\r\n").slice(-4, -1);
+	expect(rows).toEqual(["", "go", ""].map((cell) => expect.stringMatching(new RegExp(`${ending(cell)}$`))));
 });

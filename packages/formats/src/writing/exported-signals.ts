@@ -50,6 +50,8 @@ export interface ExportedSignal {
 	readonly clock?: ClockName | undefined;
 	/** In a table of elapsed time, the instant from which the samples' times count, in ms since 1970. */
 	readonly originMs?: number;
+	/** Set if the samples are the steps of an aligned table. A JSON null is then a step without a value. */
+	readonly isAligned?: true;
 	/** Whether the numbers are the codes of events. Default: the name decides. */
 	readonly isTrigger?: boolean;
 	/** Reads the samples. Each call starts from the beginning. */
