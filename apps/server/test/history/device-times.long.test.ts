@@ -1,6 +1,7 @@
 import { type Channel, SensoctoSocket, SensorStream } from "@sensocto/client";
 import { waitUntil } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { Caller } from "../harness/access-fixture.ts";
 import { Observer } from "../harness/observer.ts";
 import { type HistoryAnswer, TestServer } from "../launch-server.ts";
 
@@ -71,6 +72,25 @@ describe("device timestamps", () => {
 		expect(t0).toBeGreaterThanOrEqual(began);
 		expect(t0).toBeLessThanOrEqual(Date.now());
 		expect((await server.sensor("node"))!.clock_set_ms! / began).toBeCloseTo(1, 3);
+	});
+
+	it("have the same gaps in every range around a change of the rate", async () => {
+		const changeMs = Date.UTC(2025, 0, 1);
+		const slowS = Array.from({ length: 10 }, (_, k) => 60 * (k - 10));
+		const fastS = Array.from({ length: 40 }, (_, k) => 2 * k + (k < 20 ? 0 : 58));
+		const rows = [...slowS, ...fastS].map((s, k) => `${changeMs + 1_000 * s},${k}`);
+		const ann = await Caller.local(server);
+		await ann.feed("logger", `time_ms,level\n${rows.join("\n")}`);
+		const read = (fromS: number, neighbours = false) =>
+			ann.ok(
+				"GET",
+				`/api/sensors/logger/attributes/level/history?from=${changeMs + 1_000 * fromS}&to=${changeMs + 200_000}&neighbours=${neighbours}`,
+			);
+		await expect.poll(async () => (await read(-600)).samples, { timeout: 20_000 }).toBe(rows.length);
+		const outage = { from: changeMs + 38_000, to: changeMs + 98_000 };
+		for (const fromS of [-600, -240, -180, -120, -60, -30, 38])
+			for (const neighbours of [false, true])
+				expect((await read(fromS, neighbours)).gaps, `from ${fromS} s`).toMatchObject([outage]);
 	});
 
 	it("show a steady signal without gaps, regardless of its type's default rate", async () => {

@@ -1,4 +1,4 @@
-import { toMicroseconds } from "@sensocto/protocol";
+import { partitionPoint, toMicroseconds } from "@sensocto/protocol";
 import type pg from "pg";
 import { clipRanges, intersectRanges, subtractRanges } from "../../../policy/grants.ts";
 import type { FetchFile } from "../../../storage/history/files/restore-day.ts";
@@ -6,6 +6,7 @@ import type { Interval } from "../../../storage/history/gap-reasons.ts";
 import { ALL_TIME, GAP_INTERVALS } from "../../../storage/history/history-limits.ts";
 import { edgeSample, edgeTime } from "../../../storage/history/read/edge-sample.ts";
 import { GapFinder } from "../../../storage/history/read/gap-finder.ts";
+import { NEIGHBOURS } from "../../../storage/history/read/gap-rule.ts";
 import {
 	findSeries,
 	type HistoryReader,
@@ -75,19 +76,25 @@ export async function withSurroundings(
 	});
 }
 
-/** Judges the gaps of a response with very few samples by the samples around it. Its range must be readable throughout. */
+/** Judges the gaps at the ends of a response, or of one with very few samples, by the samples around it. Its range must be readable throughout. */
 export async function withGapsInContext(
 	reader: HistoryReader,
 	response: HistoryResponse,
 	readable: readonly TimeRange[],
 ): Promise<HistoryResponse> {
 	const { attribute_id: attributeId, decimated, dt, from_memory, sensor_id: sensorId, t0 } = response;
-	if (decimated || from_memory || dt.length < 2 || dt.length >= SPARSE.samples) return response;
+	if (decimated || from_memory || dt.length < 2) return response;
+	const isSparse = dt.length < SPARSE.samples;
+	const isAtEnd = ({ from, to }: TimeRange): boolean => from <= t0 + dt[1]! || to + 1 > t0 + dt.at(-2)!;
+	if (!isSparse && (response.changes || !response.gaps.some(isAtEnd))) return response;
 	return reader.runQueued(sensorId, async (client, obtain) => {
 		const series = await findSeries(client, { attributeId, sensorId });
 		if (series === undefined) return response;
 		const times = dt.map((ms) => t0 + ms);
-		const gaps = await gapsAmong({ client, obtain }, series, times, readable);
+		const snapshot = { client, obtain };
+		if (!isSparse)
+			return { ...response, gaps: await withoutUsual(snapshot, series, times, readable, response.gaps) };
+		const gaps = await gapsAmong(snapshot, series, times, readable);
 		return { ...response, gaps: await withReasons(client, series, gaps, response.clock_offset_ms) };
 	});
 }
@@ -106,25 +113,58 @@ async function gapsAmong(
 		index > 0 && Math.abs((GAP_INTERVALS * (time - times[index - 1]!)) / limitMs - 1) > USUAL_WITHIN;
 	const all = [...times];
 	if (times.length < SPARSE.samples && times.some(isUnusual)) {
-		const [start = first, end = last] = [
-			clipRanges(readable, ALL_TIME).findLast(({ from }) => from <= first)?.from,
-			clipRanges(readable, ALL_TIME).find(({ to }) => to >= last)?.to,
-		];
 		for (let count = 0; count < SPARSE.context; count++) {
-			const before = await edgeSample(snapshot, series, { from: start, to: Math.floor(all[0]!) - 1 }, "last");
-			const after = await edgeSample(
-				snapshot,
-				series,
-				{ from: Math.floor(all.at(-1)!) + 1, to: end },
-				"first",
-			);
-			if (before !== undefined) all.unshift(before.t);
-			if (after !== undefined) all.push(after.t);
+			const before = await timeBeside(snapshot, series, all[0]!, -1, readable);
+			const after = await timeBeside(snapshot, series, all.at(-1)!, 1, readable);
+			if (before !== undefined) all.unshift(before);
+			if (after !== undefined) all.push(after);
 		}
 	}
 	const finder = new GapFinder(limitMs);
 	for (const time of all) finder.see(time);
-	return finder.finish().filter(({ from }) => from >= first && from < last);
+	const gaps = finder.finish().filter(({ from }) => from >= first && from < last);
+	return times.length < SPARSE.samples ? gaps : withoutUsual(snapshot, series, times, readable, gaps);
+}
+
+/** Removes the gaps that continue a run of similar intervals, which may lie beyond the ends of `times`. */
+async function withoutUsual<Gap extends TimeRange>(
+	snapshot: Snapshot,
+	series: StoredSeries,
+	times: readonly number[],
+	readable: readonly TimeRange[],
+	gaps: readonly Gap[],
+): Promise<Gap[]> {
+	const continuesRun = async ({ from, to }: Gap, side: -1 | 1): Promise<boolean> => {
+		const end = partitionPoint(times.length, (index) => times[index]! < (from + to) / 2);
+		if (end === 0 || end === times.length) return false;
+		const lengthMs = times[end]! - times[end - 1]!;
+		const start = side < 0 ? end - 1 : end;
+		let time = times[start]!;
+		for (let count = 1; count <= Math.ceil(NEIGHBOURS / 2); count++) {
+			const next = times[start + side * count] ?? (await timeBeside(snapshot, series, time, side, readable));
+			if (next === undefined || GAP_INTERVALS * Math.abs(next - time) < lengthMs) return false;
+			time = next;
+		}
+		return true;
+	};
+	const kept: Gap[] = [];
+	for (const gap of gaps) if (!(await continuesRun(gap, -1)) && !(await continuesRun(gap, 1))) kept.push(gap);
+	return kept;
+}
+
+/** Returns the time of the sample before or after another one, within the same readable range. */
+async function timeBeside(
+	snapshot: Snapshot,
+	series: StoredSeries,
+	time: number,
+	side: -1 | 1,
+	readable: readonly TimeRange[],
+): Promise<number | undefined> {
+	const ms = Math.floor(time);
+	const own = clipRanges(readable, ALL_TIME).find(({ from, to }) => from <= ms && ms <= to);
+	if (own === undefined) return undefined;
+	const range = side < 0 ? { from: own.from, to: ms - 1 } : { from: ms + 1, to: own.to };
+	return (await edgeSample(snapshot, series, range, side < 0 ? "last" : "first"))?.t;
 }
 
 /** Returns how far a point may be from the samples that it represents, in ms. */

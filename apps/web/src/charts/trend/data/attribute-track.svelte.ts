@@ -17,7 +17,7 @@ import { type HistoryPlan, MAX_HISTORY_POINTS } from "./history-plan.ts";
 import { isRecording } from "./is-recording.ts";
 import { joinSegments, type LoadedSegment } from "./join-segments.ts";
 import type { LiveFilter } from "./live-filter.ts";
-import { liveSegment, SETTLED_MS } from "./live-segment.ts";
+import { atPresentRate, liveSegment, SETTLED_MS } from "./live-segment.ts";
 import { missingInputReasons, missingInputsAt } from "./missing-inputs.ts";
 import { NearbySamples } from "./nearby-samples.svelte.ts";
 import {
@@ -361,7 +361,7 @@ export class AttributeTrack {
 	#live(): TrendSegment {
 		const nowMs = this.#source.nowMs;
 		const live = liveSegment(this.#source.live, lineIntervalMs(this.#source), this.#liveValues());
-		return this.#withPattern(live, nowMs);
+		return this.#pattern === undefined ? atPresentRate(live, nowMs) : this.#withPattern(live, nowMs);
 	}
 
 	#liveValues(): SampleRing {

@@ -1,7 +1,7 @@
 import { attributeType } from "@sensocto/protocol";
 import { describe, expect, it } from "vitest";
 import { StreamBuffer } from "../../../stores/streams/stream-buffer.ts";
-import { liveSegment, shifted } from "./live-segment.ts";
+import { atPresentRate, liveSegment, shifted } from "./live-segment.ts";
 
 function times(segment: { length: number; time(index: number): number }): number[] {
 	return Array.from({ length: segment.length }, (_, index) => segment.time(index));
@@ -37,6 +37,19 @@ describe("liveSegment", () => {
 				liveSegment({ afterMs: set.setBackAtMs - 0.5, buffer: set, nowMs: 3000, toStored: Number }, 1000),
 			),
 		).toEqual([2000, 3000]);
+	});
+
+	it.each([
+		["a slower rate", [0, 60, 120, 180, 182, 184], 180],
+		["the last interval of a slower rate", [120, 180, 182, 184], 180],
+		["no single gap", [116, 118, 120, 180, 182, 184], 116],
+		["no samples that may not be stored yet", [76, 136, 196, 198], 76],
+		["no samples of a device that is still slow", [0, 60, 120, 180], 0],
+	])("leaves %s to the history", (_, seconds, firstS) => {
+		const paced = new StreamBuffer("s", "heartrate", attributeType("heartrate"));
+		paced.append({ seq: 0, t0: 0, dt: seconds.map((s) => 1000 * s), v: seconds }, false);
+		const segment = liveSegment({ afterMs: -1, buffer: paced, nowMs: 200_000, toStored: Number }, 2000);
+		expect(atPresentRate(segment, 200_000).time(0)).toBe(1000 * firstS);
 	});
 
 	it("shifts all times and gaps of a segment equally", () => {

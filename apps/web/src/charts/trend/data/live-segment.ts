@@ -1,9 +1,12 @@
 import type { SampleRing } from "../../../stores/streams/sample-ring.ts";
 import type { StreamBuffer } from "../../../stores/streams/stream-buffer.ts";
-import { GAP_INTERVALS, type TrendGap, type TrendSegment } from "./trend-segment.ts";
+import { between, GAP_INTERVALS, type TrendGap, type TrendSegment } from "./trend-segment.ts";
 
 /** A gap in the received samples is filled from history once it is this old. By then, the samples are stored. */
 export const SETTLED_MS = 5_000;
+
+/** A faster signal has too many samples to search for a slower past in each frame. In ms. */
+const MIN_SEARCHED_BREAK_MS = GAP_INTERVALS * 100;
 
 /** A live buffer at one moment, and the conversion of its times to those of the history. */
 export interface LiveSamples {
@@ -48,6 +51,21 @@ export function liveSegment(
 		time: (index) => toStored(ring.time(start + index)),
 		value: (index, component) => ring.value(start + index, component),
 	};
+}
+
+/**
+ * Returns a live segment from where the device has taken on its present rate. Its `breakMs` would turn each earlier interval
+ * into a gap, whereas the history judges an interval by those around it.
+ */
+export function atPresentRate(live: TrendSegment, nowMs: number): TrendSegment {
+	if (live.breakMs < MIN_SEARCHED_BREAK_MS) return live;
+	const isLong = (index: number): boolean => live.time(index) - live.time(index - 1) > live.breakMs;
+	for (let index = live.length - 2; index > 0; index--) {
+		const endsSlowRun = isLong(index) && !isLong(index + 1) && (index === 1 || isLong(index - 1));
+		if (endsSlowRun && live.time(index) < nowMs - SETTLED_MS)
+			return between(live, live.time(index), Number.POSITIVE_INFINITY);
+	}
+	return live;
 }
 
 /** Shifts a segment by `byMs`. */
