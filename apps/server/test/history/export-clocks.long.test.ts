@@ -110,6 +110,22 @@ describe("a device whose clock is an hour behind", () => {
 	});
 });
 
+it("restores the last value of a sensor whose clock was set back", async () => {
+	for (const [skewMs, value] of [
+		[0, 9],
+		[-HOUR_MS, 29],
+	] as const) {
+		const device = await TimedDevice.open(server.url, "reset", skewMs);
+		await device.send("level", [[Date.now(), value]]);
+		await device.close();
+	}
+	await expect.poll(async () => (await ndjson("sensors=reset")).rows.length, { timeout: 20_000 }).toBe(2);
+	await ann.ok("DELETE", "/api/sensors/reset");
+	const { sensor } = await ann.ok("POST", "/api/sensors/reset/restore");
+	expect(sensor.attributes[0].last_value.payload).toBe(29);
+	expect(Math.abs(sensor.clock_offset_ms - HOUR_MS)).toBeLessThan(1_000);
+});
+
 describe("two recordings of different days", () => {
 	const DAY_2 = T0 + 24 * HOUR_MS + 333;
 	beforeAll(async () => {

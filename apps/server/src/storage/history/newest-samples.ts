@@ -1,4 +1,4 @@
-import { DAY_MS, LIMITS } from "@sensocto/protocol";
+import { type ClockPeriod, DAY_MS, LIMITS } from "@sensocto/protocol";
 import { type Kysely, sql } from "kysely";
 import type { Schema } from "../../infrastructure/database/schema.ts";
 import { timestamp } from "./read/chunk-query.ts";
@@ -12,10 +12,15 @@ const EMPTY_HOURS = 4;
 /** Number of chunks that are searched for a number. It limits the work for a series that has only gaps. */
 const SEARCHED_CHUNKS = 256;
 
+/** A sample can be dated this long after the time at which its sensor was last seen, in ms. */
+const LEAD_MS = 10_000;
+
 /** A series and its newest hour that has had samples. */
 export interface NewestHour {
 	series_id: number;
 	hour: Date | null;
+	/** Chunks that start after this device time are ignored. In ms. */
+	untilMs?: number | undefined;
 }
 
 /** The newest sample of a series, in the column for its kind. Large values are shortened as in sensor lists. */
@@ -45,17 +50,33 @@ export async function newestSamples(
 	}
 }
 
-/** Returns the present sample of each series whose newest one is dated days ahead, and has arrived before it. */
+/** Returns the latest device time that a clock has reached since it was set back, or undefined if it is not known to be. */
+export function reachedSinceSetBack(
+	periods: readonly ClockPeriod[],
+	lastSeenAt: Date | null,
+): number | undefined {
+	const last = periods.at(-1);
+	if (last === undefined || last.source === "inferred" || lastSeenAt === null) return undefined;
+	const isSetBack = periods.some(({ offset_ms }) => last.offset_ms - offset_ms > LEAD_MS);
+	return isSetBack ? +lastSeenAt - last.offset_ms + LEAD_MS : undefined;
+}
+
+/**
+ * Returns the present sample of each series whose newest one is dated ahead, and has arrived before it. It is ahead if it is
+ * days after its arrival, or after the time that `reached` returns for its series (see {@link reachedSinceSetBack}).
+ */
 export async function presentSamples(
 	kysely: Kysely<Schema>,
 	newest: ReadonlyMap<number, NewestSample>,
+	reached: ReadonlyMap<number, number | undefined>,
 ): Promise<NewestSample[]> {
-	const ahead = [...newest.values()].filter(({ arrived_at, at }) => +at - +(arrived_at ?? at) > DAY_MS);
+	const ahead = [...newest.values()].flatMap(({ arrived_at, at, series_id }): NewestHour | [] => {
+		const untilMs = reached.get(series_id);
+		if (untilMs !== undefined && +at > untilMs) return { series_id, hour: new Date(untilMs), untilMs };
+		return +at - +(arrived_at ?? at) > DAY_MS ? { series_id, hour: null } : [];
+	});
 	if (ahead.length === 0) return [];
-	const hours = await hoursBefore(
-		kysely,
-		ahead.map(({ series_id }) => ({ series_id, hour: null })),
-	);
+	const hours = await hoursBefore(kysely, ahead);
 	return [...(await newestSamples(kysely, hours)).values()].filter(
 		({ arrived_at, series_id }) => arrived_at !== null && arrived_at >= newest.get(series_id)!.arrived_at!,
 	);
@@ -88,7 +109,8 @@ async function hoursBefore(kysely: Kysely<Schema>, series: readonly NewestHour[]
 			where h.series_id = s.id and h.hour < coalesce(s.hour, now()) and (h.expired_at is null or h.dirty)
 		) as hour
 		from unnest(${ids}::int[], ${hours}::timestamptz[]) as s (id, hour)`.execute(kysely);
-	return rows;
+	const limits = new Map(series.map(({ series_id, untilMs }) => [series_id, untilMs]));
+	return rows.map((row) => ({ ...row, untilMs: limits.get(row.series_id) }));
 }
 
 /**
@@ -108,7 +130,8 @@ async function newestFrom(
 	for (const [day, ended] of days) {
 		const ids = ended.map(({ series_id }) => series_id);
 		const hours = ended.map(({ hour }) => hour!.toISOString());
-		const ofDay = sql`series_id = s.id and t0 >= s.hour
+		const ends = ended.map(({ untilMs = day + DAY_MS }) => timestamp(untilMs));
+		const ofDay = sql`series_id = s.id and t0 >= s.hour and t0 <= s.until
 			and t0 >= ${timestamp(day)}::timestamptz and t0 < ${timestamp(day + DAY_MS)}::timestamptz`;
 		const spanMs = sql`(select span_ms from history_hours where series_id = s.id and hour = s.hour)`;
 		const { rows } = await sql<NewestSample>`
@@ -120,7 +143,7 @@ async function newestFrom(
 				end as value,
 				(select array_agg(chunk_number(c.chunk, f) order by f)
 					from generate_series((c.n - 1) * c.width + 1, c.n * c.width) as f) as numbers
-			from unnest(${ids}::int[], ${hours}::timestamptz[]) as s (id, hour)
+			from unnest(${ids}::int[], ${hours}::timestamptz[], ${ends}::timestamptz[]) as s (id, hour, until)
 			cross join lateral (
 				select least(min(t0), max(t0) - ${spanMs} * interval '1 millisecond') as since
 				from (select t0 from sensor_attribute_chunks where ${ofDay} order by t0 desc limit ${LATE_CHUNKS}) late

@@ -8,6 +8,7 @@ import {
 	type NewestSample,
 	newestSamples,
 	presentSamples,
+	reachedSinceSetBack,
 } from "./newest-samples.ts";
 import type { SignalSource } from "./removal/affected-series.ts";
 import type { Provenance } from "./tables.ts";
@@ -142,7 +143,11 @@ export class SensorStore {
 	async #load(narrow: (all: SensorQuery) => SensorQuery): Promise<StoredSensor[]> {
 		const shown = sensorQuery(this.#database.get().kysely).where("s.removed_at", "is", null);
 		const sensors = await narrow(shown).execute();
-		const rows = await this.#loadAttributes(sensors.map(({ id }) => id));
+		const rows = await this.#loadAttributes(
+			new Map(
+				sensors.map((each) => [each.id, reachedSinceSetBack(each.clock?.periods ?? [], each.last_seen_at)]),
+			),
+		);
 		const attributes = Map.groupBy(rows, (row) => row.sensor_id);
 		return sensors.map((sensor) => ({
 			...clockOf(attributes.get(sensor.id) ?? []),
@@ -185,15 +190,19 @@ export class SensorStore {
 		);
 	}
 
-	/** Loads the attributes of these sensors with their newest samples. If a sensor has too many, loads the newest. */
-	async #loadAttributes(sensorRowIds: readonly string[]): Promise<AttributeRow[]> {
+	/**
+	 * Loads the attributes of sensors with their newest samples. If a sensor has too many, loads the newest.
+	 *
+	 * @param sensors The result of {@link reachedSinceSetBack}, by row id.
+	 */
+	async #loadAttributes(sensors: ReadonlyMap<string, number | undefined>): Promise<AttributeRow[]> {
 		const { kysely } = this.#database.get();
 		const { rows } = await sql<DescribedAttribute>`
 			select a.sensor_id, a.series_id, a.attribute_id, a.attribute_type, a.unit, a.sampling_rate_hz, a.display_name,
 				a.provenance, a.derived_from, a.delivery, a.value_kind, a.stride, h.hour
 			from (
 				select *, row_number() over (partition by sensor_id order by series_id desc) as place
-				from sensor_attributes where sensor_id = any(${sensorRowIds}::uuid[]) and not is_withdrawn
+				from sensor_attributes where sensor_id = any(${[...sensors.keys()]}::uuid[]) and not is_withdrawn
 			) a
 			left join lateral (
 				select hour from history_hours where series_id = a.series_id and (expired_at is null or dirty)
@@ -203,7 +212,8 @@ export class SensorStore {
 			order by a.sensor_id, a.created_at, a.series_id`.execute(kysely);
 		const latest = await newestSamples(kysely, rows);
 		const newest = new Map(latest);
-		for (const sample of await presentSamples(kysely, latest)) newest.set(sample.series_id, sample);
+		const reached = new Map(rows.map(({ sensor_id, series_id }) => [series_id, sensors.get(sensor_id)]));
+		for (const sample of await presentSamples(kysely, latest, reached)) newest.set(sample.series_id, sample);
 		// A derived signal can be unknown for hours, and no device's value can change its type.
 		const measured = rows.filter(({ provenance }) => provenance !== "derived");
 		const interrupted = await interruptedSeries(
