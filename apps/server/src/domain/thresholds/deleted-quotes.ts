@@ -1,8 +1,11 @@
+import { alarmLevel, lastLevel, typeOfAttribute } from "@sensocto/protocol";
 import { REACH_MS } from "../../storage/history/removal/affected-series.ts";
 import type { ValueRange } from "../../storage/history/removal/move-values.ts";
 import type { Shift } from "../../storage/history/removal/shift-samples.ts";
+import { unlessAbsent } from "../reading/signal.ts";
 import type { DeletedSamples } from "../sensor-index/sources.ts";
-import { type AlarmState, type Reading, withoutValue } from "./alarm-state.ts";
+import { type AlarmState, limitOf, type Reading, readingOf, withoutValue } from "./alarm-state.ts";
+import type { LastSamples } from "./stored-interval.ts";
 import type { Threshold } from "./thresholds.ts";
 
 /** The parts of a state that quote a sample. */
@@ -43,6 +46,34 @@ export function withoutDeleted(threshold: Threshold, deleted: DeletedSamples): P
 	const fields = QUOTES.filter((field) => isDeleted(threshold, threshold[field], deleted));
 	if (fields.length === 0) return null;
 	return Object.fromEntries(fields.map((field) => [field, withoutValue(threshold[field]!)]));
+}
+
+/** Returns the quote of the stored sample with a device time, or null if there is none. */
+export async function readQuote(signal: LastSamples, sampleTime: number): Promise<Reading | null> {
+	const from = Math.floor(sampleTime);
+	const stored = await signal.overview({ from, to: from + 1 }, { maxPoints: 100 }).catch(unlessAbsent);
+	const index = stored?.dt.findIndex((ms) => Math.floor(stored.t0 + ms) === from) ?? -1;
+	if (stored === undefined || index === -1) return null;
+	const type = typeOfAttribute(stored);
+	const stride = stored.v.length / stored.dt.length;
+	if (stride === 1) return readingOf(lastLevel(type, stored.v[index]), sampleTime);
+	const fields = stored.v.slice(index * stride, (index + 1) * stride);
+	const sample = Float64Array.from(fields, (value) => (typeof value === "number" ? value : Number.NaN));
+	return readingOf(alarmLevel(type, sample), sampleTime);
+}
+
+/** Returns the change that gives a restored sample back to the alarm that it has raised, or null if it has raised none. */
+export function withRestored(threshold: Threshold, restored: Reading): Partial<AlarmState> | null {
+	const { sampleTime, value } = restored;
+	const changes = (["alarm", "notified"] as const).flatMap((field) => {
+		const alarm = threshold[field];
+		if (value === null || alarm?.value !== null || alarm.sampleTime !== sampleTime) return [];
+		// Another sample may have been stored at that time.
+		const limit = limitOf(threshold, alarm);
+		const isBeyond = limit !== null && (limit.side === "above" ? value > limit.value : value < limit.value);
+		return isBeyond ? [[field, { ...alarm, ...restored }]] : [];
+	});
+	return changes.length === 0 ? null : Object.fromEntries(changes);
 }
 
 /** Returns a quote with the time that its sample has after a shift. @param arrivedMs server time of the quote */

@@ -80,6 +80,8 @@ export class SignalWatch implements SensorWatcher {
 	#settlesAt = 0;
 	/** The newest sample that was skipped. */
 	#skipped: Omit<Latest, "arrivedAt"> | null = null;
+	/** The time of the last known value, once that is deleted. */
+	#deletedTime: number | undefined;
 
 	constructor(attributeId: string, downtime: Downtime, wake: () => void) {
 		this.#downtime = downtime;
@@ -162,7 +164,11 @@ export class SignalWatch implements SensorWatcher {
 
 	/** Discards the values that are deleted. */
 	forgetSamples(threshold: Threshold, deleted: DeletedSamples, now: number): void {
-		if (isDeleted(threshold, this.#last, deleted)) this.#forget("no_value", now);
+		const last = this.#last;
+		if (isDeleted(threshold, last, deleted)) {
+			this.#forget("no_value", now);
+			this.#deletedTime = last!.sampleTime;
+		}
 		this.#skipped = null;
 	}
 
@@ -182,6 +188,8 @@ export class SignalWatch implements SensorWatcher {
 		if (barrier !== null || latest === null || !isEdited(latest.time) || !isSeen(latest.time)) return;
 		// After a clock was set back, the sample with the latest time is not the newest one.
 		if (whyUnusable(latest.level) !== null || isInFuture(latest.time, this.#offsetMs, now)) return;
+		// A formula is computed again after a deletion, but the result before a deleted one is not the present value.
+		if (record?.formula && this.#last === null && latest.time + 1 < (this.#deletedTime ?? 0)) return;
 		if (this.#obstacle?.reason === "no_value") this.#obstacle = null;
 		else if (this.#last === null || latest.time < Math.floor(this.#last.sampleTime ?? 0)) return;
 		this.#last = { ...readingOf(latest.level, latest.time), at: latest.arrivedAt };
@@ -213,8 +221,9 @@ export class SignalWatch implements SensorWatcher {
 	/** Starts checking from the newest sample, because the earlier ones were skipped or precede the threshold. */
 	#restart({ isSeen, now, record, threshold }: Observation): void {
 		const latest = latestFor(threshold, record);
-		// After a clock was set back, the sample with the latest time is not the newest one.
-		const newest = latest && (this.#skipped ?? latest);
+		// After a clock was set back, the sample with the latest time is not the newest one. A formula has no such clock, and
+		// its skipped results may have been replaced.
+		const newest = latest && !record?.formula ? (this.#skipped ?? latest) : latest;
 		const unusable = newest && isSeen(newest.time) ? whyUnusable(newest.level) : "no_value";
 		this.#last = unusable === null ? { ...readingOf(newest!.level, newest!.time), at: now } : null;
 		this.#obstacle = unusable && { reason: unusable, since: now };
@@ -261,6 +270,7 @@ export class SignalWatch implements SensorWatcher {
 	/** Discards the last known value. */
 	#forget(reason: UncheckedReason, since: number): void {
 		this.#last = null;
+		this.#deletedTime = undefined;
 		this.#block(reason, since);
 	}
 

@@ -11,7 +11,14 @@ import type { SensorRecord } from "../sensor-index/sensor-record.ts";
 import type { DeletedSamples } from "../sensor-index/sources.ts";
 import { type AlarmState, activeAlarm, isNotificationDue, silenceOf } from "./alarm-state.ts";
 import { ArrivalWatch } from "./arrival-watch.ts";
-import { affects, type ShiftedSamples, withoutDeleted, withShifted } from "./deleted-quotes.ts";
+import {
+	affects,
+	readQuote,
+	type ShiftedSamples,
+	withoutDeleted,
+	withRestored,
+	withShifted,
+} from "./deleted-quotes.ts";
 import type { Downtime } from "./downtime.ts";
 import { PollSchedule, ROUND_MS } from "./poll-schedule.ts";
 import {
@@ -59,6 +66,8 @@ interface Watch {
 	isAttending: boolean;
 	/** Whether the history was asked for the signal's interval. */
 	hasReadHistory: boolean;
+	/** Number of deletions of the sensor's samples. A read that began before one may return a deleted sample. */
+	deletions: number;
 	/** Server time at which the sensor was last online, or watching began. */
 	onlineAt: number;
 	/** The `lastSeenAt` of the sensor's record when it was last read, and that time plus the downtime since. */
@@ -205,6 +214,7 @@ export class ThresholdWatch implements Worker {
 		for (const threshold of thresholds.ofSensor(deleted.sensorId)) {
 			const watch = this.#watches.get(threshold.id);
 			if (watch === undefined) continue;
+			watch.deletions += 1;
 			watch.signal.forgetSamples(threshold, deleted, now);
 			this.#changeQuotes(threshold.id, watch, withoutDeleted(threshold, deleted));
 			this.wake([threshold]);
@@ -234,7 +244,24 @@ export class ThresholdWatch implements Worker {
 			this.evaluate(id, now);
 			watch.signal.followValues(changed, this.#observation(thresholds.find(id)!, watch, now));
 			this.evaluate(id, now);
+			this.#restoreQuote(thresholds.find(id)!, watch);
 		}
+	}
+
+	/** Reads the deleted sample of an alarm in the background, because it may have been restored. */
+	#restoreQuote(threshold: Threshold, watch: Watch): void {
+		const { access, isResponsible, openSignal, retries, thresholds } = this.#context;
+		const { alarm, id, sensorId } = threshold;
+		const sampleTime = alarm?.value === null ? alarm.sampleTime : undefined;
+		if (sampleTime === undefined || access.barrier(threshold) !== null) return;
+		void retries.run(`read the restored value of threshold ${id}`, async () => {
+			const { deletions } = watch;
+			const restored = await readQuote(openSignal(threshold), sampleTime);
+			const current = thresholds.find(id);
+			if (restored === null || watch.deletions !== deletions || this.#watches.get(id) !== watch) return;
+			if (current?.sensorId === sensorId && isResponsible(sensorId))
+				this.#changeQuotes(id, watch, withRestored(current, restored));
+		});
 	}
 
 	#changeQuotes(id: string, watch: Watch, change: Partial<AlarmState> | null): void {
@@ -331,6 +358,7 @@ export class ThresholdWatch implements Worker {
 			sensorId,
 			signal,
 			hasReadHistory: false,
+			deletions: 0,
 			isAttending: false,
 			onlineAt: now,
 			lastSeenAt: null,
