@@ -86,7 +86,8 @@ describe("device timestamps", () => {
 				"GET",
 				`/api/sensors/logger/attributes/level/history?from=${changeMs + 1_000 * fromS}&to=${changeMs + 200_000}&neighbours=${neighbours}`,
 			);
-		await expect.poll(async () => (await read(-600)).samples, { timeout: 20_000 }).toBe(rows.length);
+		const storedCount = () => read(-600).then(({ from_memory, samples }) => (from_memory ? 0 : samples));
+		await expect.poll(storedCount, { timeout: 20_000 }).toBe(rows.length);
 		const outage = { from: changeMs + 38_000, to: changeMs + 98_000 };
 		for (const fromS of [-600, -240, -180, -120, -60, -30, 38])
 			for (const neighbours of [false, true])

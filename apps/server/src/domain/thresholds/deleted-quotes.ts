@@ -3,6 +3,7 @@ import { REACH_MS } from "../../storage/history/removal/affected-series.ts";
 import type { ValueRange } from "../../storage/history/removal/move-values.ts";
 import type { Shift } from "../../storage/history/removal/shift-samples.ts";
 import { unlessAbsent } from "../reading/signal.ts";
+import type { Attribute } from "../samples/attribute.ts";
 import type { DeletedSamples } from "../sensor-index/sources.ts";
 import { type AlarmState, limitOf, type Reading, readingOf, withoutValue } from "./alarm-state.ts";
 import type { LastSamples } from "./stored-interval.ts";
@@ -60,6 +61,15 @@ export async function readQuote(signal: LastSamples, sampleTime: number): Promis
 	const fields = stored.v.slice(index * stride, (index + 1) * stride);
 	const sample = Float64Array.from(fields, (value) => (typeof value === "number" ? value : Number.NaN));
 	return readingOf(alarmLevel(type, sample), sampleTime);
+}
+
+/** Like {@link readQuote}, for the results that a running formula has in memory. */
+export function resultQuote(results: Attribute | undefined, sampleTime: number): Reading | null {
+	if (results === undefined) return null;
+	const { ring, type } = results;
+	const position = ring.positionAt(Math.floor(sampleTime));
+	if (position >= ring.head || Math.floor(ring.timeAt(position)) !== Math.floor(sampleTime)) return null;
+	return readingOf(alarmLevel(type, ring.valueAt(position)), sampleTime);
 }
 
 /** Returns the change that gives a restored sample back to the alarm that it has raised, or null if it has raised none. */

@@ -221,9 +221,10 @@ export class SignalWatch implements SensorWatcher {
 	/** Starts checking from the newest sample, because the earlier ones were skipped or precede the threshold. */
 	#restart({ isSeen, now, record, threshold }: Observation): void {
 		const latest = latestFor(threshold, record);
-		// After a clock was set back, the sample with the latest time is not the newest one. A formula has no such clock, and
-		// its skipped results may have been replaced.
-		const newest = latest && !record?.formula ? (this.#skipped ?? latest) : latest;
+		// The unknown result that marks the deletion of a formula's input is discarded when the input is restored.
+		if (record?.formula && this.#obstacle?.reason === "sensor_gone") this.#skipped = null;
+		// After a clock was set back, the sample with the latest time is not the newest one.
+		const newest = latest && (this.#skipped ?? latest);
 		const unusable = newest && isSeen(newest.time) ? whyUnusable(newest.level) : "no_value";
 		this.#last = unusable === null ? { ...readingOf(newest!.level, newest!.time), at: now } : null;
 		this.#obstacle = unusable && { reason: unusable, since: now };

@@ -14,6 +14,7 @@ import { ArrivalWatch } from "./arrival-watch.ts";
 import {
 	affects,
 	readQuote,
+	resultQuote,
 	type ShiftedSamples,
 	withoutDeleted,
 	withRestored,
@@ -250,10 +251,15 @@ export class ThresholdWatch implements Worker {
 
 	/** Reads the deleted sample of an alarm in the background, because it may have been restored. */
 	#restoreQuote(threshold: Threshold, watch: Watch): void {
-		const { access, isResponsible, openSignal, retries, thresholds } = this.#context;
+		const { access, isResponsible, openSignal, registry, retries, thresholds } = this.#context;
 		const { alarm, id, sensorId } = threshold;
 		const sampleTime = alarm?.value === null ? alarm.sampleTime : undefined;
 		if (sampleTime === undefined || access.barrier(threshold) !== null) return;
+		const record = registry.lookup(sensorId);
+		if (record?.formula) {
+			const result = resultQuote(record.store?.get(threshold.attributeId), sampleTime);
+			return this.#changeQuotes(id, watch, result && withRestored(threshold, result));
+		}
 		void retries.run(`read the restored value of threshold ${id}`, async () => {
 			const { deletions } = watch;
 			const restored = await readQuote(openSignal(threshold), sampleTime);
