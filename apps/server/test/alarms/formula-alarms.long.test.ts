@@ -40,45 +40,6 @@ const upload = (sensorId: string, fromMs: number, stepMs: number, levels: readon
 		`time_ms,level\n${levels.map((level, k) => `${fromMs + k * stepMs},${level}`).join("\n")}`,
 	);
 
-it("follows a deletion and its undo like the alarm of its input", async () => {
-	const startMs = Date.now() - 3_000;
-	await upload("kiln", startMs, 1_000, [20, 21]);
-	const { read } = await watched("x + 1", { x: "kiln/level" });
-	await ann.ok("POST", "/api/me/thresholds", {
-		sensor_id: "kiln",
-		attribute_id: "level",
-		above: 80,
-		offline: false,
-	});
-	const both = () => Promise.all([alarmOn(ann, "kiln"), read()]);
-	const hotMs = Date.now();
-	await upload("kiln", hotMs, 1, [150]);
-	const firing = [150, 151].map((value) => ({
-		status: { state: "firing" },
-		alarm: { value, ended_at: null },
-	}));
-	await expect.poll(both, WITHIN).toMatchObject(firing);
-	const raised = (await both()).map(({ alarm, status }) => ({ alarm, status }));
-
-	await ann.ok("DELETE", `/api/sensors/kiln/samples?from=${hotMs}&to=${hotMs + 1}`);
-	await delay(RECHECK_MS);
-	const unchecked = {
-		status: { state: "cannot_check", reason: "no_value" },
-		alarm: { value: null, ended_at: null },
-	};
-	expect(await both()).toMatchObject([unchecked, unchecked]);
-	await ann.ok("POST", "/api/sensors/kiln/restore");
-	await expect.poll(both, WITHIN).toMatchObject(raised);
-
-	// The alarm's sample is no longer the newest one.
-	await upload("kiln", Date.now(), 1, [160]);
-	await ann.ok("DELETE", "/api/sensors/kiln");
-	const gone = { status: { reason: "sensor_gone" } };
-	await expect.poll(both, WITHIN).toMatchObject([gone, gone]);
-	await ann.ok("POST", "/api/sensors/kiln/restore");
-	await expect.poll(both, WITHIN).toMatchObject(raised);
-});
-
 describe("a changed input", () => {
 	const SUSPENDED = { state: "cannot_check", reason: "other_unit" };
 	const setFactor = (sensorId: string, factor: number) =>
@@ -223,4 +184,43 @@ describe("a backlog", () => {
 		await upload("cooler", stoppedMs, 500, [1, 90, 1, 1]);
 		await expect.poll(read, WITHIN).toMatchObject({ alarm: { value: 90.5 } });
 	});
+});
+
+it("follows a deletion and its undo like the alarm of its input", async () => {
+	const startMs = Date.now() - 3_000;
+	await upload("kiln", startMs, 1_000, [20, 21]);
+	const { read } = await watched("x + 1", { x: "kiln/level" });
+	await ann.ok("POST", "/api/me/thresholds", {
+		sensor_id: "kiln",
+		attribute_id: "level",
+		above: 80,
+		offline: false,
+	});
+	const both = () => Promise.all([alarmOn(ann, "kiln"), read()]);
+	const hotMs = Date.now();
+	await upload("kiln", hotMs, 1, [150]);
+	const firing = [150, 151].map((value) => ({
+		status: { state: "firing" },
+		alarm: { value, ended_at: null },
+	}));
+	await expect.poll(both, WITHIN).toMatchObject(firing);
+	const raised = (await both()).map(({ alarm, status }) => ({ alarm, status }));
+
+	await ann.ok("DELETE", `/api/sensors/kiln/samples?from=${hotMs}&to=${hotMs + 1}`);
+	await delay(RECHECK_MS);
+	const unchecked = {
+		status: { state: "cannot_check", reason: "no_value" },
+		alarm: { value: null, ended_at: null },
+	};
+	expect(await both()).toMatchObject([unchecked, unchecked]);
+	await ann.ok("POST", "/api/sensors/kiln/restore");
+	await expect.poll(both, WITHIN).toMatchObject(raised);
+
+	// The alarm's sample is no longer the newest one.
+	await upload("kiln", Date.now(), 1, [160]);
+	await ann.ok("DELETE", "/api/sensors/kiln");
+	const gone = { status: { reason: "sensor_gone" } };
+	await expect.poll(both, WITHIN).toMatchObject([gone, gone]);
+	await ann.ok("POST", "/api/sensors/kiln/restore");
+	await expect.poll(both, WITHIN).toMatchObject(raised);
 });
