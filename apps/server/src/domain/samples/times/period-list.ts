@@ -1,4 +1,4 @@
-import { type ClockPeriod, offsetAt } from "@sensocto/protocol";
+import { type ClockPeriod, MINUTE_MS, offsetAt } from "@sensocto/protocol";
 import { ON_TIME_MS } from "./sample-clock.ts";
 import { JUMP_MS } from "./send-times.ts";
 
@@ -13,6 +13,9 @@ export const SETTLING_MS = 30_000;
 
 /** A sample can be this much older than the evidence that arrives with it, because of whole seconds. In ms. */
 const COARSE_MS = 1_000;
+
+/** A larger change of an offset needs a new confirmation, even if the clock is years off. In ms. */
+const MAX_ADJUSTMENT_MS = 5 * MINUTE_MS;
 
 /** The drift of a typical and of a poor crystal, as a fraction. */
 const DRIFT = { typical: 20e-6, max: 200e-6 } as const;
@@ -104,7 +107,7 @@ export function withEvidence(periods: Periods, evidence: ClockEvidence, past: Cl
 
 /** Returns the change of an offset, in ms, below which it is a delay or an adjustment, and the owner's confirmation holds. */
 function adjustmentMs({ offset_ms }: ClockPeriod): number {
-	return Math.max(ON_TIME_MS, Math.abs(offset_ms) / 10);
+	return Math.max(ON_TIME_MS, Math.min(MAX_ADJUSTMENT_MS, Math.abs(offset_ms) / 10));
 }
 
 /** Returns when a period starts whose clock was set, between the previous sample and `from`. */
