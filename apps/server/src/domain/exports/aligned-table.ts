@@ -88,8 +88,9 @@ function placeOf({ sensorId }: Signal, range: TimeRange, origins: Origins | unde
 
 /** Extends a range that ends where a step starts, because that step's row would otherwise be the value of one instant. */
 function withLastStep({ originMs, range }: Place, everyMs: number): Place {
-	const steps = ((range?.to ?? Number.NaN) - originMs) / everyMs;
-	const endsAtStep = range !== undefined && Math.abs(steps - Math.round(steps)) * everyMs < TIME_STEP_MS;
+	if (range === undefined) return { originMs, range };
+	const steps = (range.to - originMs) / everyMs;
+	const endsAtStep = Math.abs(steps - Math.round(steps)) * everyMs < TIME_STEP_MS;
 	return { originMs, range: endsAtStep ? { ...range, to: range.to + everyMs - 2 * TIME_STEP_MS } : range };
 }
 
