@@ -1,5 +1,5 @@
 import { openRecordings, Reading } from "@sensocto/formats";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { BoardReader } from "./board-reader.ts";
 

@@ -5,7 +5,7 @@ import {
 	readMeasurementColumns,
 	sampleTime,
 } from "@sensocto/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { columnBatch } from "./column-batch.ts";
 

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { SensoctoError } from "./errors.ts";
 import { decodeFrame, encodeFrame, encodeReply, type Message, serializerFor } from "./frames.ts";

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { type Grant, latestStartForAll, type ReadableRange, UNLIMITED } from "./grants.ts";
 import { latestRanges, latestStart, liveStart, may, readableRanges, seesLatest } from "./may.ts";

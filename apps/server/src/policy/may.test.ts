@@ -1,5 +1,5 @@
 import type { RoomRole } from "@sensocto/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { ANONYMOUS, type Identity, ignoringStops, OPEN, personOf } from "./identity.ts";
 import { type Action, may, mayKnowName, mayRemoveMember, maySeeInLobby, seesEverything } from "./may.ts";

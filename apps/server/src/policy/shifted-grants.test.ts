@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { coveredBy, type Grant, UNLIMITED } from "./grants.ts";
 import { followShift } from "./shifted-grants.ts";

@@ -1,5 +1,5 @@
 import { waitUntil } from "@sensocto/testkit";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { ANONYMOUS, type Identity } from "../../src/policy/identity.ts";
 import { type Action, may, mayRemoveMember } from "../../src/policy/may.ts";

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { z } from "zod";
 
 /** The parts of JSON Schema that the server's API description uses. */

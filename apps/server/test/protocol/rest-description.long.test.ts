@@ -1,6 +1,6 @@
 import { ERRORS, LIMITS } from "@sensocto/protocol";
 import { chosenSeed } from "@sensocto/testkit";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import {
 	type ApiOperation,

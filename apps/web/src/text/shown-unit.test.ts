@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, expect, it } from "vitest";
 import { EUROPEAN, setReader } from "./reader.ts";
 import { asTyped, fromTyped, shownUnit, toShown } from "./shown-unit.ts";

@@ -1,5 +1,5 @@
 import { normalise, typeOfAttribute } from "@sensocto/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { storedForm } from "../columns/stored-form.ts";
 import { fileOf, NOW, type ReadSignal, readAll } from "../testing/read-all.ts";

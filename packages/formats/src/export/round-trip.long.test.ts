@@ -1,7 +1,7 @@
 import { buffer } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
 import { typeOfAttribute } from "@sensocto/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { UnpackBudget } from "../archive/unpack-budget.ts";
 import { unzip } from "../archive/unzip.ts";

@@ -1,5 +1,5 @@
 import { CATALOGUE, NUMERIC } from "@sensocto/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { cellOf } from "../table/cells.ts";
 import type { ExportedSignal, SamplePage } from "../writing/exported-signals.ts";

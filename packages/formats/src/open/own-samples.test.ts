@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { bytes, chunk, type Files, f64, fitFile, i16, padded, u32 } from "../testing/binary-files.ts";
 import { fileOf, readAll } from "../testing/read-all.ts";

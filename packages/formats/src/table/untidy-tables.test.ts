@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { surveyFiles } from "../open/survey.ts";
 import { fileOf, NOW, readAll } from "../testing/read-all.ts";

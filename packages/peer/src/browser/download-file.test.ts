@@ -1,6 +1,6 @@
 import { blake3 } from "@noble/hashes/blake3.js";
 import { FakeClock } from "@sensocto/testkit";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { listenOnce } from "../network/one-request.ts";
 import { PROTOCOLS } from "../network/protocols.ts";

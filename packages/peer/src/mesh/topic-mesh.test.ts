@@ -1,6 +1,6 @@
 import { Supervisor } from "@sensocto/supervision";
 import { FakeClock, SeededRng } from "@sensocto/testkit";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { frame } from "../network/frames.ts";
 import { PROTOCOLS } from "../network/protocols.ts";

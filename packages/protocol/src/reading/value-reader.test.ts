@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { attributeType, CATALOGUE, findAttributeType } from "../catalogue/catalogue.ts";
 import { present } from "../catalogue/present.ts";

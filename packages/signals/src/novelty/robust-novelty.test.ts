@@ -1,5 +1,5 @@
 import { SeededRng } from "@sensocto/testkit";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { RobustNovelty } from "./robust-novelty.ts";
 import { QUIET_STREAMS, type QuietStream } from "./testing/synthetic-streams.ts";

@@ -1,5 +1,5 @@
 import { SeededRng } from "@sensocto/testkit";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { TimedBreaths } from "../breath-rhythm/timed-breaths.ts";
 import { lyingPerson, type Moment } from "./testing/lying-person.ts";

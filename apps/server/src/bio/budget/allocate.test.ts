@@ -1,5 +1,5 @@
 import type { AttentionLevel } from "@sensocto/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { allocate, type DemandClass, POOL_SHARE, type Stream, shareRate } from "./allocate.ts";
 import { RATE_BOUNDS } from "./rate-bounds.ts";

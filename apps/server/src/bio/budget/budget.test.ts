@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type BudgetInput, type BudgetState, INITIAL_BUDGET, stepBudget } from "./budget.ts";
 import { estimateCapacity, MIN_CAPACITY, UNKNOWN_CAPACITY } from "./budget-capacity.ts";

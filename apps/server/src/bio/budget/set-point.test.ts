@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { OutcomeMinute } from "../wires.ts";
 import { INITIAL_SET_POINT, type SetPointState, stepSetPoint, targetPressure } from "./set-point.ts";

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { describeNovelty, formatDuration } from "./novelty-description.ts";
 import { implausibleDetails, quantityDetails, shiftDetails, spikeDetails } from "./novelty-details.ts";

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { HORIZON_MS, InterestForecaster } from "./interest-forecaster.ts";
 import { DAY_SLOTS, LocalWeek, QUARTER_MS } from "./local-week.ts";

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { InterestModel } from "./interest-model.ts";
 import { DAY_SLOTS, WEEK_SLOTS } from "./local-week.ts";

@@ -1,6 +1,6 @@
 import type { AttentionLevel, Lease } from "@sensocto/protocol";
 import { FakeClock } from "@sensocto/testkit";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { ViewerInterest } from "../delivery/viewers/viewer-interest.ts";
 import { AttentionTable } from "./attention-table.ts";

@@ -1,7 +1,7 @@
 import { type CallJoin, type CallState, SensoctoError } from "@sensocto/protocol";
 import { Ref, Supervisor } from "@sensocto/supervision";
 import { FakeClock } from "@sensocto/testkit";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { pino } from "pino";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { LocalBus } from "../../infrastructure/cluster/local-bus.ts";

@@ -2,7 +2,7 @@ import { createSocket } from "node:dgram";
 import { once } from "node:events";
 import { Supervisor } from "@sensocto/supervision";
 import { FakeClock } from "@sensocto/testkit";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it, onTestFinished } from "vitest";
 import { bindingResponse, RESPONSES_PER_ADDRESS, StunResponder } from "./stun-responder.ts";
 

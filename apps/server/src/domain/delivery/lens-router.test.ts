@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it, vi } from "vitest";
 import { DeliveryBench } from "./testing/delivery-bench.ts";
 import { TICK_MS, VIEWER_BACKLOG_BYTES, type WatchLevel } from "./topics/delivery-class.ts";

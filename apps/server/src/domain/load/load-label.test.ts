@@ -1,5 +1,5 @@
 import { SYSTEM_LOADS } from "@sensocto/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { LoadLabel } from "./load-label.ts";
 

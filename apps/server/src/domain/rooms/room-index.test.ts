@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { shared } from "../../policy/testing/fixtures.ts";
 import { Room } from "./room.ts";

@@ -1,5 +1,5 @@
 import { FakeClock } from "@sensocto/testkit";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { pino } from "pino";
 import { expect, it } from "vitest";
 import type { Identity } from "../../policy/identity.ts";

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { AttributeRing, REORDER_WINDOW_MS } from "./attribute-ring.ts";
 import { ByteLedger } from "./budget/byte-ledger.ts";

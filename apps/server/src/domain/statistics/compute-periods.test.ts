@@ -1,5 +1,5 @@
 import { DAY_MS, HOUR_MS, LIMITS, MINUTE_MS } from "@sensocto/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { MinuteSummariser } from "../../storage/history/hours/minute-summaries.ts";
 import type { TimeRange } from "../../storage/history/read/stored-hours.ts";

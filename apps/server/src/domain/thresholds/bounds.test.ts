@@ -1,5 +1,5 @@
 import { crossedSide } from "@sensocto/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { defaultMargin, isPossible } from "./bounds.ts";
 

@@ -1,5 +1,5 @@
 import { chosenSeed } from "@sensocto/testkit";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { isValidFilter, matchesFilter } from "../payloads/topics/topic-filter.ts";
 import { selectorOf, valueTopic } from "./value-topics.ts";

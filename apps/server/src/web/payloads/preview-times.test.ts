@@ -1,5 +1,5 @@
 import { DAY_MS } from "@sensocto/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { ChannelRig } from "../devices/testing/channel-rig.ts";
 import { DryRun } from "./dry-run.ts";

@@ -3,7 +3,7 @@ import { gzipSync } from "node:zlib";
 import { DATE_NAMES, LABEL_NAMES, SIGNAL_NAMES, TIME_NAMES, withoutFacts } from "@sensocto/formats/messages";
 import { formatPath, type JsonPath, parsePath, SensoctoError } from "@sensocto/protocol";
 import { recipeSchema } from "@sensocto/protocol/schemas";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { readLineProtocol } from "./line-protocol.ts";
 import { readPayload } from "./read-payload.ts";

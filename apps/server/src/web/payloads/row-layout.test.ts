@@ -1,5 +1,5 @@
 import { layoutOf } from "@sensocto/formats/messages";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { readPayload } from "./read-payload.ts";
 import { emptyMessage, NOW } from "./testing.ts";

@@ -2,7 +2,7 @@ import type { Recipe, RecipeColumn } from "@sensocto/formats";
 import { surveyFiles } from "@sensocto/formats";
 import { DAY_MS, HOUR_MS, readAttributeName } from "@sensocto/protocol";
 import { recipeSchema } from "@sensocto/protocol/schemas";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { TestDevice } from "./testing/test-device.ts";
 import { NOW } from "./testing.ts";

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { SampleRing } from "../../stores/streams/sample-ring.ts";
 import { type PathTarget, tracePath } from "./trace-path.ts";

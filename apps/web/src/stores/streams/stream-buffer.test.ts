@@ -1,5 +1,5 @@
 import { attributeType } from "@sensocto/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { StreamBuffer } from "./stream-buffer.ts";
 

@@ -1,5 +1,5 @@
 import { attributeType, CATALOGUE, decodeStreamFrame, STREAM_FORMAT } from "@sensocto/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Attribute, type AttributeMeta, type Sample } from "../../samples/attribute.ts";
 import type { LateSample } from "../topics/topic-lane.ts";

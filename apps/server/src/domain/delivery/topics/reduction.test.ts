@@ -1,6 +1,6 @@
 import { screenColumn, typeOfAttribute } from "@sensocto/protocol";
 import { SeededRng } from "@sensocto/testkit";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Attribute } from "../../samples/attribute.ts";
 import { DeliveryBench } from "../testing/delivery-bench.ts";

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { LEFT_OUT } from "../../samples/left-out-marks.ts";
 import type { Encoding } from "../codecs/stream-codec.ts";

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { beforeEach, describe, expect, it } from "vitest";
 import { DeliveryBench, type Received } from "../testing/delivery-bench.ts";
 import { TICK_MS, VIEWER_BACKLOG_BYTES } from "../topics/delivery-class.ts";

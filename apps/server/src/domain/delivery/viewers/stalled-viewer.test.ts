@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { DeliveryBench, type Received } from "../testing/delivery-bench.ts";
 import { TICK_MS, VIEWER_BACKLOG_BYTES, VIEWER_THINNED_BYTES } from "../topics/delivery-class.ts";

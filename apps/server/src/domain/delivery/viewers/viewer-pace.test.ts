@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { beforeEach, describe, expect, it } from "vitest";
 import { MAX_INTERVAL_MS, MIN_INTERVAL_MS, PACE_STEP_MS, ViewerPace } from "./viewer-pace.ts";
 

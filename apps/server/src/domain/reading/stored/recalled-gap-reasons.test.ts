@@ -1,5 +1,5 @@
 import { SensoctoError, typeOfAttribute } from "@sensocto/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { HistoryReader } from "../../../storage/history/read/history-reader.ts";
 import { RunningHistory } from "../../../storage/history/testing/running-history.ts";

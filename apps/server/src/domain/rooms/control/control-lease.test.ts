@@ -1,6 +1,6 @@
 import type { Controller, ControlState } from "@sensocto/protocol";
 import { FakeClock } from "@sensocto/testkit";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { CONSENT_MS, ControlLease, RELEASE_MS } from "./control-lease.ts";
 

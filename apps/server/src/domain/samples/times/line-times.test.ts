@@ -1,6 +1,6 @@
 import { crc32 } from "node:zlib";
 import { typeOfAttribute } from "@sensocto/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Attribute } from "../attribute.ts";
 import { SERVER_CLOCK } from "./sample-clock.ts";

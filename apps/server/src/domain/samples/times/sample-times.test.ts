@@ -1,5 +1,5 @@
 import { typeOfAttribute } from "@sensocto/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { RunEnd } from "../../../storage/history/write/run-ends.ts";
 import { Attribute, type Sample } from "../attribute.ts";

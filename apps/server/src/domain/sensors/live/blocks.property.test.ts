@@ -1,6 +1,6 @@
 import { readAttributes } from "@sensocto/protocol";
 import { SeededRng } from "@sensocto/testkit";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, expect, it, vi } from "vitest";
 import { recordedEcg } from "../../../../../../packages/signals/src/fixtures/recorded-ecg.ts";
 import { DeviceClock } from "../../samples/times/device-clock.ts";

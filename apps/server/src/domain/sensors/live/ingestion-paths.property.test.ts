@@ -1,5 +1,5 @@
 import { CATALOGUE, readAttributes } from "@sensocto/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { at, liveSensors, TestDevice } from "../testing/live-sensors.ts";
 import { COMPONENTS, ScannedBatch, ScannedRow } from "./scanned-batch.ts";

@@ -15,7 +15,7 @@ import { MemoryNetwork } from "@sensocto/peer/testing";
 import { documentTopic } from "@sensocto/protocol";
 import { Supervisor } from "@sensocto/supervision";
 import { FakeClock } from "@sensocto/testkit";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, afterEach, beforeEach, expect, it } from "vitest";
 import { LocalBus } from "../../../infrastructure/cluster/local-bus.ts";
 import { Retries } from "../../../infrastructure/retries.ts";

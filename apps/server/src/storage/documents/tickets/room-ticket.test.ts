@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { encodeTicket, type RoomTicket, readTicket, signTicket } from "@sensocto/peer";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, expect, it } from "vitest";
 import { loadOrCreateIdentity } from "../../iroh/node-identity.ts";
 

@@ -4,7 +4,7 @@ import path from "node:path";
 import { Readable } from "node:stream";
 import { HOUR_MS } from "@sensocto/protocol";
 import { systemClock } from "@sensocto/supervision";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { silentLogger } from "../../../infrastructure/database/temporary-database.ts";
 import { type Blob, BlobFiles } from "../../blobs/blob-files.ts";

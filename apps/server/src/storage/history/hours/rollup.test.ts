@@ -1,5 +1,5 @@
 import { HOUR_MS } from "@sensocto/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodePrecedence } from "../edit-layers.ts";
 import { decodeNumbers, decodeOffsets } from "../packing/packed-row.ts";

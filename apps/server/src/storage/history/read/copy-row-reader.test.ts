@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { COPY_HEADER, COPY_TRAILER } from "../write/copy-encoder.ts";
 import { CopyRowReader } from "./copy-row-reader.ts";

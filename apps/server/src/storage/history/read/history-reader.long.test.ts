@@ -1,6 +1,6 @@
 import { HOUR_MS } from "@sensocto/protocol";
 import { waitUntil } from "@sensocto/testkit";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { CONNECTIONS } from "../../../infrastructure/database/database.ts";
 import { ALL_TIME, HISTORY } from "../history-limits.ts";

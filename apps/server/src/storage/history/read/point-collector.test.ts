@@ -1,5 +1,5 @@
 import { minMaxDecimate } from "@sensocto/signals";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { LastCollector, MinMaxCollector } from "./point-collector.ts";
 

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { LastCollector, MinMaxCollector, type PointRange } from "./point-collector.ts";
 import { RangeSink } from "./range-sink.ts";

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { DAY_MS, HOUR_MS, MINUTE_MS, SensoctoError, scaled } from "@sensocto/protocol";
 import { systemClock } from "@sensocto/supervision";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { undoProblem } from "../../../domain/repairs/undo-problem.ts";
 import { silentLogger } from "../../../infrastructure/database/temporary-database.ts";

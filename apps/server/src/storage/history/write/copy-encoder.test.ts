@@ -1,5 +1,5 @@
 import { finished } from "node:stream/promises";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { from as copyFrom } from "pg-copy-streams";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import {

@@ -2,7 +2,7 @@ import { generateKeyPairSync, type KeyObject, sign } from "node:crypto";
 import { once } from "node:events";
 import { blake3 } from "@noble/hashes/blake3.js";
 import { FakeClock } from "@sensocto/testkit";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { WebSocket } from "ws";
 import { CHALLENGE_CONTEXT, RELAY_FRAME, RELAY_VERSIONS } from "./relay-frames.ts";

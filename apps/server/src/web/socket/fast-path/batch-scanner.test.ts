@@ -1,5 +1,5 @@
 import { isRecord, LIMITS } from "@sensocto/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { STEP_SAMPLES } from "../../../domain/sensors/live/frame-reader.ts";
 import { COMPONENTS, ScannedBatch } from "../../../domain/sensors/live/scanned-batch.ts";

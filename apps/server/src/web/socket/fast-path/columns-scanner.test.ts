@@ -6,7 +6,7 @@ import {
 	type MeasurementColumns,
 	readMeasurementColumns,
 } from "@sensocto/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { scannedTime } from "../../../domain/sensors/live/scanned-columns.ts";
 import { ColumnsScanner } from "./columns-scanner.ts";

@@ -1,5 +1,5 @@
 import { decodeFrame, isProblem, type Measurement, readMeasurement } from "@sensocto/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { FrameScanner } from "./frame-scanner.ts";
 import { ScanKeys } from "./scan-keys.ts";

@@ -1,6 +1,6 @@
 import { Formula } from "@sensocto/formulas";
 import { attributeType } from "@sensocto/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { StreamBuffer } from "../../../stores/streams/stream-buffer.ts";
 import { LiveFilter } from "./live-filter.ts";

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { MOVESENSE_UUIDS, POLAR_UUIDS, TestBelt } from "../testing/test-belt.ts";
 import { TestBrowser } from "../testing/test-browser.ts";

@@ -1,5 +1,5 @@
 import { Formula } from "@sensocto/formulas";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { cleanEeg, expressionOf, settingsOf } from "./filter-settings.ts";
 

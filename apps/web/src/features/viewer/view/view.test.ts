@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { signalKey } from "../../../charts/compare/compare-query.ts";
 import { readLanes, writeLanes } from "./lanes-query.ts";

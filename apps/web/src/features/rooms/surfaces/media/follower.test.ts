@@ -1,5 +1,5 @@
 import type { PlayerState } from "@sensocto/protocol";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Follower, isOverdue } from "./follower.ts";
 import type { Player } from "./player.ts";
