@@ -46,7 +46,7 @@ export async function interleave<Name extends string, Sample>(
 	const names = Object.keys(subjects) as Name[];
 	const samples = Object.fromEntries(names.map((name) => [name, [] as Sample[]])) as Record<Name, Sample[]>;
 	let rejected = 0;
-	for (let turn = 0; turn < repeats; ) {
+	for (let turn = 0; turn < repeats;) {
 		const measured = new Map<Name, Sample>();
 		for (const name of turn % 2 === 0 ? names : names.toReversed())
 			measured.set(name, await subjects[name]());

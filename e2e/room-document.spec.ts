@@ -96,7 +96,7 @@ async function mark(page: Page, text: string): Promise<void> {
 async function markFor(seconds: number, pages: readonly Page[]): Promise<string[]> {
 	const counts = await Promise.all(pages.map((page) => page.getByTestId("marked").count()));
 	const texts: string[] = [];
-	for (const end = performance.now() + seconds * 1_000; performance.now() < end; ) {
+	for (const end = performance.now() + seconds * 1_000; performance.now() < end;) {
 		const round = pages.map((_, index) => `${texts.length + index}`.padStart(4, "0"));
 		await Promise.all(pages.map((page, index) => mark(page, round[index]!)));
 		texts.push(...round);

@@ -175,7 +175,7 @@ export function fill(
 	count = Number.POSITIVE_INFINITY,
 ): string {
 	const items: string[] = [];
-	for (let length = 0; items.length < count; ) {
+	for (let length = 0; items.length < count;) {
 		const next = item(items.length);
 		length += next.length + separator.length;
 		if (length > bytes) break;

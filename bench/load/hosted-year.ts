@@ -195,7 +195,7 @@ export class HostedYear {
 /** Returns the CSV lines of one session's beats, which follow 6 breaths per minute. */
 function beatsFrom(startMs: number): string[] {
 	const lines: string[] = [];
-	for (let ms = 0; ms < SESSION_MS; ) {
+	for (let ms = 0; ms < SESSION_MS;) {
 		const interval = Math.round(900 + 70 * Math.sin((2 * Math.PI * ms) / 10_000) + 15 * Math.sin(ms / 1_100));
 		ms += interval;
 		lines.push(`${startMs + ms},${interval}`);

@@ -35,7 +35,7 @@ function quantile(share: number): number {
 async function setUp(): Promise<PlanConnection[]> {
 	const bytes = readFileSync(plan);
 	const all: PlanConnection[] = [];
-	for (let at = 0; at < bytes.length; ) {
+	for (let at = 0; at < bytes.length;) {
 		const end = bytes.indexOf("\n", at);
 		const [command, first = 0, stampAt = -1, maskAt = -1] = bytes
 			.toString("latin1", at, end)
@@ -88,7 +88,7 @@ console.log(
 		p99: quantile(0.99),
 	}),
 );
-for (let until = performance.now() + DRAIN_MS; performance.now() < until && received < sent * viewers; )
+for (let until = performance.now() + DRAIN_MS; performance.now() < until && received < sent * viewers;)
 	await sleep(10);
 console.log(JSON.stringify({ allSent: sent, allReceived: received }));
 for (const connection of all) connection.destroy();

@@ -86,7 +86,7 @@ async function soak(
 	};
 	const readings: Reading[] = [];
 	const overload = async (): Promise<void> => {
-		for (const end = Date.now() + durationMs; Date.now() < end; ) readings.push(await read());
+		for (const end = Date.now() + durationMs; Date.now() < end;) readings.push(await read());
 	};
 	await whileThrottled(server.pid, limit, overload, durationMs + 2 * MINUTE_MS);
 	console.log("The limit has ended.");

@@ -77,7 +77,7 @@ export class InputQueue {
 		let stop = Math.min(end, start + BLOCK_ROWS);
 		const isDue = (index: number): boolean => times[index]! <= throughMs && times[index]! < beforeMs;
 		if (stop === start || !isDue(start)) return 0;
-		if (!isDue(stop - 1)) for (stop = start + 1; isDue(stop); ) stop++;
+		if (!isDue(stop - 1)) for (stop = start + 1; isDue(stop);) stop++;
 		rowTimes.set(times.subarray(start, stop));
 		this.column.set(values.subarray(start, stop));
 		this.#pending.start = stop - 1;

@@ -44,7 +44,7 @@ export async function* readFormula(
 			readers.push({ name, pages: iteratorOf(pages), completeMs: Number.NEGATIVE_INFINITY });
 			for (const range of hidden) evaluation.hide(name, range);
 		}
-		for (let behind = furthestBehind(readers); behind.completeMs < until; ) {
+		for (let behind = furthestBehind(readers); behind.completeMs < until;) {
 			const page = await behind.pages.next();
 			if (!page.done) evaluation.push(behind.name, page.value);
 			behind.completeMs = page.done ? until : Math.max(behind.completeMs, lastTimeOf(page.value));

@@ -25,7 +25,7 @@ export type Selector = readonly (string | number | null)[];
 export function parseSelector(text: string): Selector[number][] | undefined {
 	if (!text.startsWith("$")) return undefined;
 	const keys: Selector[number][] = [];
-	for (STEP.lastIndex = 1; STEP.lastIndex < text.length; ) {
+	for (STEP.lastIndex = 1; STEP.lastIndex < text.length;) {
 		const step = STEP.exec(text);
 		if (step === null) return undefined;
 		const [, plain, index, json, quoted] = step;

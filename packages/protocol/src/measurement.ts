@@ -30,10 +30,7 @@ export interface Measurement {
 
 /** Why a value is not a valid measurement: an error code. */
 export type MeasurementProblem =
-	| "missing_fields"
-	| "invalid_attribute_id"
-	| "invalid_timestamp"
-	| PayloadProblem;
+	"missing_fields" | "invalid_attribute_id" | "invalid_timestamp" | PayloadProblem;
 
 /** Result of parsing a batch. A batch is accepted or rejected as a whole. */
 export type BatchResult = { ok: Measurement[] } | { failedCount: number; reason: BatchProblem };

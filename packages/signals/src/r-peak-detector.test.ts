@@ -164,7 +164,7 @@ describe("RPeakDetector on synthetic ECG", () => {
 	it("finds irregular and ectopic beats", () => {
 		let state = 7;
 		const beats: SyntheticBeat[] = [];
-		for (let at = 0.5; at < 118; ) {
+		for (let at = 0.5; at < 118;) {
 			state = (state * 16_807) % 2_147_483_647;
 			beats.push({ at, ectopic: beats.length % 7 === 5 });
 			at += 0.5 + (0.5 * state) / 2_147_483_647;

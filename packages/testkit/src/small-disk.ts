@@ -30,7 +30,7 @@ export class SmallDisk {
 		const file = openSync(this.#ballast, "a");
 		let bytes = 0;
 		try {
-			for (let size = BLOCK.length; size > 0; ) {
+			for (let size = BLOCK.length; size > 0;) {
 				try {
 					bytes += writeSync(file, BLOCK, 0, size);
 				} catch (error) {

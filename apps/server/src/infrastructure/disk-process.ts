@@ -109,7 +109,7 @@ export class DiskProcess {
 	}
 
 	async *#chunks(file: string): AsyncGenerator<Buffer> {
-		for (let position = 0; ; ) {
+		for (let position = 0; ;) {
 			const chunk = await this.call("read", file, position, CHUNK_BYTES);
 			if (chunk.length === 0) return;
 			position += chunk.length;

@@ -76,7 +76,7 @@ async function takeRandomSteps(rng: SeededRng): Promise<void> {
 		(each) => each !== "end the visit",
 	);
 	const weighted = [...all, ...FREQUENT, ...FREQUENT, ...FREQUENT];
-	for (let taken = 0; taken < STEPS; ) {
+	for (let taken = 0; taken < STEPS;) {
 		const choice = choose();
 		const involved = [choice.name, world.model.sensors.get(choice.sensor)!.owner];
 		const banned = involved.find((name) => !world.model.isActive(name));

@@ -46,7 +46,7 @@ export function steadyPerson(
 	shared: "rr" | "respiration",
 ): string {
 	const lines = [`time,${shared}`];
-	for (let [ms, turns] = [-60_000, 0]; ms < 1_000 * untilS; ) {
+	for (let [ms, turns] = [-60_000, 0]; ms < 1_000 * untilS;) {
 		const isPaced = ms >= 120_000 && ms < 480_000;
 		const chest = Math.sin(2 * Math.PI * turns);
 		const drift = 25 * Math.sin(ms / 6_000) + 15 * Math.sin(ms / 1_100);
@@ -64,7 +64,7 @@ export const RESONANCE_RATES = [6.5, 6, 5.5, 5, 4.5];
 /** Returns a CSV file of a person whose intervals follow {@link RESONANCE_RATES}, with one amplitude in ms per rate. */
 export function resonatingPerson(startMs: number, amplitudes: readonly number[]): string {
 	const lines = ["time,rr"];
-	for (let [ms, turns] = [-60_000, 0]; ms < 610_000; ) {
+	for (let [ms, turns] = [-60_000, 0]; ms < 610_000;) {
 		const phase = Math.min(4, Math.max(0, Math.floor(ms / 120_000)));
 		const interval = Math.round(900 + amplitudes[phase]! * Math.sin(2 * Math.PI * turns) + 10 * Math.sin(ms));
 		turns += (RESONANCE_RATES[phase]! * interval) / 60_000;

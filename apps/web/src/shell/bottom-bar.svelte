@@ -71,10 +71,7 @@ function onscroll(): void {
 	</div>
 </nav>
 
-{#snippet group(
-	entries: readonly NavEntry[],
-	label: string,
-)}
+{#snippet group(entries: readonly NavEntry[], label: string)}
 	<div class="grid grid-cols-3 gap-1 py-1.5 not-first:border-t not-first:border-line">
 		{#if label}
 			<p class="col-span-full px-2 text-caption">{label}</p>
@@ -85,9 +82,7 @@ function onscroll(): void {
 	</div>
 {/snippet}
 
-{#snippet link(
-	entry: NavEntry,
-)}
+{#snippet link(entry: NavEntry)}
 	<a
 		href={entry.href}
 		aria-current={isCurrent(entry, page) ? "page" : undefined}

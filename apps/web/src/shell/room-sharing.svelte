@@ -17,27 +17,21 @@ const isElsewhere = $derived(roomId !== undefined && match?.params.id !== roomId
 	<!-- The room's page shows its join form instead. -->
 	{#if (match?.page !== "room" && match?.page !== "session") || match.params.id !== callNow.interrupted.id}
 		<OnDemand load={() => import("../features/meeting/rejoin-notice.svelte")}>
-			{#snippet children(
-				RejoinNotice,
-			)}
+			{#snippet children(RejoinNotice)}
 				<RejoinNotice room={callNow.interrupted!} />
 			{/snippet}
 		</OnDemand>
 	{/if}
 {:else if interrupted}
 	<OnDemand load={() => import("../features/sensing/resume-sharing.svelte")}>
-		{#snippet children(
-			ResumeSharing,
-		)}
+		{#snippet children(ResumeSharing)}
 			<ResumeSharing share={interrupted} />
 		{/snippet}
 	</OnDemand>
 {/if}
 {#if isElsewhere}
 	<OnDemand load={() => import("../features/sessions/sharing-presence.svelte")}>
-		{#snippet children(
-			SharingPresence,
-		)}
+		{#snippet children(SharingPresence)}
 			<SharingPresence roomId={roomId!} />
 		{/snippet}
 	</OnDemand>

@@ -74,9 +74,7 @@ const code = $derived(page === undefined ? undefined : pageCode.of(page === "ses
 				<!-- The dashboard lists all checks, and a stage has its own notice. -->
 				{#if person.me && person.isOperator && page !== "admin" && !callNow.hasStage}
 					<OnDemand load={() => import("../features/checks/checks-banner.svelte")}>
-						{#snippet children(
-							ChecksBanner,
-						)}
+						{#snippet children(ChecksBanner)}
 							<ChecksBanner />
 						{/snippet}
 						{#snippet failed()}
@@ -94,9 +92,7 @@ const code = $derived(page === undefined ? undefined : pageCode.of(page === "ses
 				{/if}
 				{#if sharingNow.hasBoard && page !== "board"}
 					<OnDemand load={() => import("../features/boards/board-note.svelte")}>
-						{#snippet children(
-							BoardNote,
-						)}
+						{#snippet children(BoardNote)}
 							<BoardNote />
 						{/snippet}
 					</OnDemand>
@@ -112,9 +108,7 @@ const code = $derived(page === undefined ? undefined : pageCode.of(page === "ses
 
 {#if callNow.room}
 	<OnDemand load={() => import("../features/meeting/call-window.svelte")}>
-		{#snippet children(
-			CallWindow,
-		)}
+		{#snippet children(CallWindow)}
 			<CallWindow room={callNow.room!} />
 		{/snippet}
 	</OnDemand>
@@ -131,10 +125,7 @@ const code = $derived(page === undefined ? undefined : pageCode.of(page === "ses
 		{:else}
 			<p class="hint" role="status">Loading</p>
 		{/if}
-		{#snippet failed(
-			error,
-			reset,
-		)}
+		{#snippet failed(error, reset)}
 			<PageError {error} {reset} />
 		{/snippet}
 	</svelte:boundary>

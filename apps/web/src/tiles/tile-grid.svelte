@@ -165,9 +165,7 @@ const tileWidth = $derived(`calc((100% + ${GAP}px) / ${arranged.columns} - ${GAP
 	/>
 {/if}
 
-{#snippet handleOf(
-	sensorId: string,
-)}
+{#snippet handleOf(sensorId: string)}
 	{#if layout}
 		<TileHandle
 			{sensorId}

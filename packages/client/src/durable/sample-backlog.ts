@@ -74,7 +74,7 @@ export class SampleBacklog {
 	take(count: number, maxBytes: number, isUrgent?: (attributeId: string) => boolean): WaitingSample[] {
 		const taken: WaitingSample[] = [];
 		let bytes = 0;
-		for (let before = -1; taken.length > before; ) {
+		for (let before = -1; taken.length > before;) {
 			before = taken.length;
 			for (const [id, queue] of this.#queues) {
 				const next = queue.samples.peek()!;

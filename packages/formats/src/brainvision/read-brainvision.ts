@@ -97,7 +97,7 @@ export async function* readBrainVision(
 	try {
 		for (const group of isVectorized ? channels.map((channel) => [channel]) : [channels]) {
 			const frameBytes = group.length * encoding.width;
-			for (let frame = 0; frame < points; ) {
+			for (let frame = 0; frame < points;) {
 				const batch = await bytes.take(
 					Math.min(points - frame, Math.ceil(BATCH_SAMPLES / group.length)) * frameBytes,
 				);

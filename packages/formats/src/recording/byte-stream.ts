@@ -33,7 +33,7 @@ export class ByteStream {
 
 	/** Skips `count` bytes. Returns false if the file ends first. */
 	async skip(count: number): Promise<boolean> {
-		for (let left = count; left > 0; ) {
+		for (let left = count; left > 0;) {
 			if (this.#at === this.#chunk.length && !(await this.#next())) return false;
 			left -= this.#cut(Math.min(left, this.#chunk.length - this.#at)).length;
 		}

@@ -31,7 +31,7 @@ export function parseEdf(bytes: Buffer): ParsedEdf {
 			parts: [] as Buffer[],
 		};
 	});
-	for (let at = 256 * (count + 1); at < bytes.length; )
+	for (let at = 256 * (count + 1); at < bytes.length;)
 		for (const { parts, samples } of headers) {
 			parts.push(bytes.subarray(at, at + samples * width));
 			at += samples * width;

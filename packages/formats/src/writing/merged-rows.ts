@@ -69,7 +69,7 @@ export async function* mergeRows(
 	const out = new TextBytes();
 	out.text(head);
 	try {
-		for (let hasMore = true; hasMore; ) {
+		for (let hasMore = true; hasMore;) {
 			for (const position of all) if (position.needsPage) await position.turn();
 			hasMore = writeRows(out, all, writeRow);
 			const chunk = out.take();
@@ -83,7 +83,7 @@ export async function* mergeRows(
 /** Appends rows until a chunk is full or a page has ended. Returns false after the last row. */
 function writeRows(out: TextBytes, all: readonly Position[], writeRow: WriteRow): boolean {
 	const isRepeatable = all.length === 1 && isScalar(all[0]!.signal);
-	for (let needsPage = false; !needsPage && !out.isFull; ) {
+	for (let needsPage = false; !needsPage && !out.isFull;) {
 		let time = Number.POSITIVE_INFINITY;
 		for (const position of all) if (position.time < time) time = position.time;
 		if (time === Number.POSITIVE_INFINITY) return false;

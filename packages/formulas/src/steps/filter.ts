@@ -35,7 +35,7 @@ export class Filter implements Step {
 	run(times: Float64Array, count: number, out: Float64Array): void {
 		const operand = this.#operand;
 		out.set(operand.subarray(0, count));
-		for (let row = 0; row < count; ) {
+		for (let row = 0; row < count;) {
 			if (!isUsable(operand[row]!)) {
 				out[row++] = Number.NaN;
 				continue;

@@ -38,7 +38,7 @@ export class Moments implements Step {
 		this.rows.slide(blockTimes, this.#operand, count);
 		// The first row starts a segment, as it does in a read that begins before the preceding gap.
 		if (this.#newerRows === 0) this.#startSegment(0);
-		for (let row = this.#continueSegment(0, count, out); row < count; ) {
+		for (let row = this.#continueSegment(0, count, out); row < count;) {
 			this.#startSegment(row);
 			row = this.#continueSegment(row, count, out);
 		}

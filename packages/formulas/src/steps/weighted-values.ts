@@ -38,7 +38,7 @@ export class WeightedValues {
 		if (weight <= 0) return Number.NEGATIVE_INFINITY;
 		let found = Number.POSITIVE_INFINITY;
 		let below = 0;
-		for (let node = this.#root; node !== null; ) {
+		for (let node = this.#root; node !== null;) {
 			const through = below + totalOf(node.lower) + node.weight;
 			if (through >= weight) {
 				found = node.value;

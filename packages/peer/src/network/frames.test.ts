@@ -9,7 +9,7 @@ it("parses the same frames however a stream is split", () => {
 			const stream = Buffer.concat(sent.map(([type, body]) => frame(type, body)));
 			const found: [number, Uint8Array][] = [];
 			const reader = new FrameReader(40, (type, body) => found.push([type, Uint8Array.from(body)]));
-			for (let at = 0; at < stream.length; ) {
+			for (let at = 0; at < stream.length;) {
 				const size = sizes.next().value as number;
 				reader.push(stream.subarray(at, at + size));
 				at += size;

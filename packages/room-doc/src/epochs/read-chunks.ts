@@ -12,7 +12,7 @@ const DOCUMENT = 0;
  */
 export function readChunks(bytes: Uint8Array): Uint8Array[] {
 	const changes: Uint8Array[] = [];
-	for (let at = 0; at < bytes.length; ) {
+	for (let at = 0; at < bytes.length;) {
 		const end = endOfChunk(bytes, at);
 		const chunk = bytes.subarray(at, end);
 		if (chunk[TYPE_AT] === DOCUMENT) {

@@ -73,7 +73,7 @@ function fillGap(before: TimedInterval, after: TimedInterval, wave: FittedWave):
 		return Math.max(MIN_INTERVAL_MS, wave.at(timeMs) + deviation);
 	};
 	const filled: TimedInterval[] = [];
-	for (let last = before; last.to + last.value / 2 < before.to + gapMs; ) {
+	for (let last = before; last.to + last.value / 2 < before.to + gapMs;) {
 		const value = valueAt(last.to + last.value);
 		last = { to: last.to + value, value };
 		filled.push(last);

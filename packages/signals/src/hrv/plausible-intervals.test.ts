@@ -5,7 +5,7 @@ import { arePlausibleIntervals } from "./plausible-intervals.ts";
 /** Returns the beats of two minutes. */
 function heart(meanMs: number, swingMs = 40): TimedInterval[] {
 	const beats: TimedInterval[] = [];
-	for (let to = 0; to < 120_000; ) {
+	for (let to = 0; to < 120_000;) {
 		const value = meanMs + swingMs * Math.sin(to / 1_600) + 0.3 * swingMs * Math.sin(beats.length ** 2);
 		to += value;
 		beats.push({ to, value });

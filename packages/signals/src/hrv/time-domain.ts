@@ -13,11 +13,7 @@ const IRREGULAR_SHARE = 0.15;
 
 /** Why heart rate variability is withheld; docs/analysis.md describes each reason. */
 export type HrvProblem =
-	| "too_short"
-	| "too_many_artefacts"
-	| "irregular_rhythm"
-	| "no_heartbeat"
-	| "implausible_intervals";
+	"too_short" | "too_many_artefacts" | "irregular_rhythm" | "no_heartbeat" | "implausible_intervals";
 
 /** How the intervals are analysed. */
 export interface HrvOptions {

@@ -5,7 +5,7 @@ import { heartSpectrum } from "./heart-spectrum.ts";
 function beats(seconds: number, lowMs: number, highMs: number): [times: number[], intervals: number[]] {
 	const times: number[] = [];
 	const intervals: number[] = [];
-	for (let at = 0; at < seconds * 1_000; ) {
+	for (let at = 0; at < seconds * 1_000;) {
 		const angle = (hz: number): number => (2 * Math.PI * hz * at) / 1_000;
 		const rr = 850 + lowMs * Math.sin(angle(0.1)) + highMs * Math.sin(angle(0.25));
 		at += rr;

@@ -167,7 +167,7 @@ function pauseThreshold(classes: readonly DemandClass[], budget: number, pausedB
 	}
 	pausable.sort((one, other) => other.value - one.value);
 	let threshold = Number.POSITIVE_INFINITY;
-	for (let first = 0; first < pausable.length; ) {
+	for (let first = 0; first < pausable.length;) {
 		const { value } = pausable[first]!;
 		// Streams with equal weight / cost are indistinguishable, so they are paused together.
 		for (; first < pausable.length && pausable[first]!.value === value; first++)

@@ -66,7 +66,7 @@ it("compares heart rhythms in any unit, also before 1970", async () => {
 	const start = Date.UTC(1965, 0, 1);
 	const heart = (meanMs: number, unitMs: number): number[][] => {
 		const [beats, wave] = [[] as number[][], rhythm(4)];
-		for (let ms = 0; ms < 400_000; ) {
+		for (let ms = 0; ms < 400_000;) {
 			const rr = meanMs + 40 * wave((ms + meanMs / 2) / 1_000);
 			ms += rr;
 			beats.push([start + ms, rr / unitMs]);

@@ -58,7 +58,7 @@ it.each([
 	(precision, values) =>
 		withSeed(async (rng) => {
 			const samples: [number, unknown][] = [];
-			for (let time = START, value = values[0]; samples.length < 400; ) {
+			for (let time = START, value = values[0]; samples.length < 400;) {
 				if (rng.chance(0.02)) value = rng.pick(values);
 				samples.push([time, value]);
 				time += rng.chance(0.01) ? DAY_MS : rng.pick([0.25, 1_000, 1_000, 45_000]);

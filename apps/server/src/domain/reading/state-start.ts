@@ -49,7 +49,7 @@ async function runUntil(
 	let run: Run | undefined;
 	let budget = MAX_SEARCHED_SAMPLES;
 	let spanMs: number = GROWTH.firstMs;
-	for (let to = Math.floor(endMs); to >= firstMs && !run?.isChange; ) {
+	for (let to = Math.floor(endMs); to >= firstMs && !run?.isChange;) {
 		const range = { from: Math.max(Math.floor(firstMs), to - spanMs + 1), to };
 		const samples = await countSamples(signal, range);
 		budget -= samples;

@@ -31,7 +31,7 @@ function signal(attributeId: string, attributeType: string, samples: [number, un
 async function resultsOf(secondAt: (seconds: number) => Second, paused: { from: string; to: string }[] = []) {
 	const sent = Array.from({ length: 240 }, (_, seconds) => [1_000 * seconds, secondAt(seconds)] as const);
 	const beats: [number, number][] = [];
-	for (let time = 0; time < 240_000; ) {
+	for (let time = 0; time < 240_000;) {
 		const interval = Math.round(900 + 60 * Math.sin((2 * Math.PI * time) / 10_000));
 		time += interval;
 		if (secondAt(Math.floor(time / 1_000))?.quality === 100) beats.push([time, interval]);

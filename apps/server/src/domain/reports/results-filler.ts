@@ -63,7 +63,7 @@ export class ResultsFiller implements Worker {
 		const { clock, rows } = this.#context;
 		const recentFrom = uuidV7(clock.now() - RECENT_MS);
 		let filled = 0;
-		for (let below: string | undefined = ID_RANGE.max; below !== undefined; ) {
+		for (let below: string | undefined = ID_RANGE.max; below !== undefined;) {
 			const ids: string[] = await rows.endedSessionIds(recentFrom, below, BATCH);
 			filled += await this.#fill(ids, pace);
 			below = ids[BATCH - 1];

@@ -46,7 +46,7 @@ function boundaryAt(clock: LocalClock, ms: number): Boundary {
 }
 
 function* hoursBetween(clock: LocalClock, start: Boundary, end: Boundary): Generator<Boundary> {
-	for (let hour = start; ; ) {
+	for (let hour = start; ;) {
 		const { offsetMs } = hour;
 		const ms = (Math.floor((hour.ms + offsetMs) / HOUR_MS) + 1) * HOUR_MS - offsetMs;
 		if (ms >= end.ms) return;

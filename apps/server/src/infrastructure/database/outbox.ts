@@ -81,7 +81,7 @@ export class Outbox<Event extends object> {
 		const { clock, topic } = this.#context;
 		const now = clock.monotonic();
 		const since = now - this.#polledAt + OVERLAP_MS;
-		for (let isMore = true; isMore; ) {
+		for (let isMore = true; isMore;) {
 			await this.#mark();
 			const events = await this.#kysely
 				.selectFrom("outbox")

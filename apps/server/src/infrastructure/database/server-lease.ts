@@ -111,7 +111,7 @@ export class ServerLease implements Worker {
 		const { log, waitMs } = this.#options;
 		const deadline = clock.monotonic() + waitMs;
 		let isReported = false;
-		for (let other = await this.#take(null); other !== undefined; ) {
+		for (let other = await this.#take(null); other !== undefined;) {
 			const isDead = this.#isDead(other);
 			if (!isDead) {
 				if (clock.monotonic() >= deadline)

@@ -53,7 +53,7 @@ export function isWellFormed(value: unknown): boolean {
 export function countWellFormed(value: unknown): number | undefined {
 	let count = 0;
 	// No recursion, because the depth of the value may be unchecked.
-	for (const pending = [value]; pending.length > 0; ) {
+	for (const pending = [value]; pending.length > 0;) {
 		const next = pending.pop();
 		if (typeof next === "string" && !next.isWellFormed()) return undefined;
 		if (typeof next !== "object" || next === null) continue;

@@ -121,7 +121,7 @@ export class BackupFolder {
 			.filter((backup) => this.#ageMs(backup) >= DAY_MS)
 			.sort((a, b) => Number(isForRollback(b)) - Number(isForRollback(a)));
 		const expendable: string[] = [];
-		for (let free = usage.free; free < needed; ) {
+		for (let free = usage.free; free < needed;) {
 			const oldest = older.pop();
 			if (oldest === undefined)
 				throw new Error(

@@ -86,7 +86,7 @@ export class DatabaseSnapshot {
 	/** Yields the hashes of the stored files. */
 	async *blobs(): AsyncGenerator<string> {
 		if (!this.#tables.some(({ name }) => name === "blobs")) return;
-		for (let last: string | undefined = ""; last !== undefined; ) {
+		for (let last: string | undefined = ""; last !== undefined;) {
 			const { rows }: pg.QueryResult<{ hash: string }> = await this.#client.query(
 				`select hash from blobs where hash > $1 order by hash limit ${BATCH}`,
 				[last],

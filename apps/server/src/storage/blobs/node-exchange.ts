@@ -72,7 +72,7 @@ export class NodeExchange {
 
 	async *#content(node: string, { hash, size }: Blob, first: Buffer): AsyncGenerator<Buffer> {
 		yield first;
-		for (let offset = first.length; offset < size; ) {
+		for (let offset = first.length; offset < size;) {
 			const chunk = await this.#request(node, { hash, offset });
 			if (!chunk?.length) throw new Error(`expected ${size} bytes, got ${offset}`);
 			offset += chunk.length;

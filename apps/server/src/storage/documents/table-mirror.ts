@@ -81,7 +81,7 @@ export class TableMirror {
 	 * nothing, if a write has failed.
 	 */
 	async moveOutSensorAnnotations(): Promise<boolean> {
-		for (let awaited: unknown; awaited !== this.#writing; ) {
+		for (let awaited: unknown; awaited !== this.#writing;) {
 			awaited = this.#writing;
 			await awaited;
 		}

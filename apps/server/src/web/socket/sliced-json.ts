@@ -89,7 +89,7 @@ export class SlicedJson {
 	/** Splits the content of an array or object into runs of small members, and single large ones. Undefined is a pause. */
 	*#runs(content: string): Generator<string | undefined> {
 		let [runStart, memberStart] = [0, 0];
-		for (const state = { at: 0, depth: 0, isInString: false }; state.at <= content.length; ) {
+		for (const state = { at: 0, depth: 0, isInString: false }; state.at <= content.length;) {
 			if (!findComma(content, state, state.at + this.#step) && state.at < content.length) {
 				yield;
 				continue;

@@ -174,7 +174,7 @@ export async function checkPhonePractice(world: World, name: string, person: str
 	const readable = phone.uploads.filter((upload) => model.readsPhone(name, person, upload));
 	const listed = readable.filter(({ isRemoved }) => !isRemoved).map(({ id }) => id);
 	const sessions: { id: string; from: string }[] = [];
-	for (let hasMore = true; hasMore; ) {
+	for (let hasMore = true; hasMore;) {
 		const before = sessions.length === 0 ? "" : `&before=${sessions.at(-1)!.from}`;
 		const page = await caller.ok("GET", `/api/progress?person=${world.as(person).id}&limit=30${before}`);
 		sessions.push(...page.sessions);

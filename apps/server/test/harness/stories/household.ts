@@ -146,7 +146,7 @@ export class Household {
 	async #recordAlarms(round: number): Promise<void> {
 		const { alarms, starts } = this.#progress;
 		const deadline = Date.now() + ALARM_TIMEOUT_MS;
-		for (let isSettled = false; !isSettled && Date.now() < deadline; ) {
+		for (let isSettled = false; !isSettled && Date.now() < deadline;) {
 			const { thresholds } = await this.#caller.ok("GET", "/api/me/thresholds");
 			if (thresholds.length === 0) return;
 			const listed = await this.#listed();

@@ -55,9 +55,7 @@ function show(event: SubmitEvent, close: () => void): void {
 </script>
 
 <DialogButton label="Choose date and time" icon={CalendarClock} testid="time-choose" bind:isOpen>
-	{#snippet children(
-		close,
-	)}
+	{#snippet children(close)}
 		<form onsubmit={(event) => show(event, close)}>
 			{#if originMs === undefined}
 				<h2>Date and time</h2>

@@ -120,9 +120,7 @@ const correct = (kind: BeatCorrection["kind"], ms: number, other = ms): Promise<
 	change(api.correct({ kind, from: Math.min(ms, other), to: Math.max(ms, other) }));
 </script>
 
-{#snippet marks(
-	x: (ms: number) => number,
-)}
+{#snippet marks(x: (ms: number) => number)}
 	{#each corrections ?? [] as { id, from, to } (id)}
 		<rect class="corrected" x={x(from) - 2} width={x(to) - x(from) + 4} height={HEIGHT} />
 	{/each}

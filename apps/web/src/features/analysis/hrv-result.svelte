@@ -11,12 +11,7 @@ const corrected = $derived(numberText(100 * (corrected_share ?? 0), 1));
 const abnormal = $derived(numberText(100 * (abnormal_share ?? 0), 1));
 </script>
 
-{#snippet row(
-	name: string,
-	value: number | null,
-	digits: number,
-	unit = "",
-)}
+{#snippet row(name: string, value: number | null, digits: number, unit = "")}
 	<div>
 		<dt>{name}</dt>
 		<dd>{value === null ? "—" : `${numberText(value, digits)} ${unit}`}</dd>

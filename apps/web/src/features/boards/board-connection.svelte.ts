@@ -13,8 +13,7 @@ export type ProblemCode = BoardOutput["problems"][number]["code"];
 
 /** The browser's handle for a board. After a reload, the port is still unknown, and the device may stay so. */
 export type BoardHandle =
-	| { readonly serial: Serial; readonly port?: SerialPort }
-	| { readonly device: BluetoothDevice | undefined };
+	{ readonly serial: Serial; readonly port?: SerialPort } | { readonly device: BluetoothDevice | undefined };
 
 /** Number of lines that are kept for display, and of messages besides. */
 const MAX_LINES = 200;

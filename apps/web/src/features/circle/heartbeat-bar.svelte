@@ -35,9 +35,7 @@ const bodies = $derived((person ? [person] : group).flatMap(({ body }) => body ?
 >
 	<b class="max-w-40 truncate">{person?.name ?? "The group"}</b>
 	<OnDemand load={() => import("../rooms/feel/feel-player.svelte")}>
-		{#snippet children(
-			FeelPlayer,
-		)}
+		{#snippet children(FeelPlayer)}
 			<FeelPlayer
 				people={bodies.map(({ sensors, signals }) => pulseSignals(sensors, signals.heart))}
 				own={person?.isMe && person.body === undefined ? ownBuffers() : undefined}

@@ -62,9 +62,7 @@ function muteAndKeepFocus(): void {
 }
 </script>
 
-{#snippet problems(
-	hasAdvice: boolean,
-)}
+{#snippet problems(hasAdvice: boolean)}
 	{#each sources as shared (shared.sensorId + shared.source)}
 		<SharedQuality {shared} {hasAdvice} hidesGood />
 	{/each}

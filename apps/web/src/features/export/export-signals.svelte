@@ -103,7 +103,7 @@ let appliesFilters = $state(true);
 const filters = $derived(exportFilters(exportedLanes({ attribute, lanes, sensorIds })));
 const offersFilters = $derived(filters.length > 0 && FILTERED_FORMATS.includes(format));
 // svelte-ignore state_referenced_locally
-let choice = $state<{ period: ExportRangeKind; from: string; to: string }>({ period, from: "", to: "" });
+const choice = $state<{ period: ExportRangeKind; from: string; to: string }>({ period, from: "", to: "" });
 const chosenPeriod = $derived(choice.period === "shown" && !hasShown ? "all" : choice.period);
 
 async function save(close: () => void): Promise<void> {
@@ -143,9 +143,7 @@ async function save(close: () => void): Promise<void> {
 	testid={isSelection ? "export-selection" : "export"}
 	buttonClass={isSelection ? "btn panel-button" : undefined}
 >
-	{#snippet children(
-		close,
-	)}
+	{#snippet children(close)}
 		<form
 			onsubmit={(event) => {
 				event.preventDefault();

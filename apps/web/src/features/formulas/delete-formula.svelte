@@ -12,9 +12,7 @@ const remove = () => attempt.run(() => formulaApi.remove(id).then(deleted));
 </script>
 
 <DialogButton label="Delete {name}" text="Delete" icon={Trash2} testid="formula-delete">
-	{#snippet children(
-		close,
-	)}
+	{#snippet children(close)}
 		<h2 class="wrap-anywhere">Delete “{name}”?</h2>
 		<p>
 			The formula is permanently deleted, and its alarms are no longer checked. The samples of its inputs are

@@ -68,13 +68,7 @@ function send(): Promise<void> {
 }
 </script>
 
-{#snippet choice(
-	id: string,
-	title: string,
-	about: string,
-	checked: boolean,
-	onchange: () => void,
-)}
+{#snippet choice(id: string, title: string, about: string, checked: boolean, onchange: () => void)}
 	<label class="choice">
 		<input type="checkbox" class="checkbox checkbox-sm" data-testid="measure-{id}" {checked} {onchange}>
 		<span><b class="font-semibold">{title}</b> <small class="block text-xs text-soft">{about}</small></span>
@@ -114,9 +108,7 @@ function send(): Promise<void> {
 					</p>
 				{/if}
 				<OnDemand load={() => import("../calls/media-buttons.svelte")}>
-					{#snippet children(
-						MediaButtons,
-					)}
+					{#snippet children(MediaButtons)}
 						<div class="hstack relative gap-2">
 							<MediaButtons {media} isCameraBlocked={meeting.isCameraBlocked} />
 						</div>
@@ -143,9 +135,7 @@ function send(): Promise<void> {
 				<div class="vstack gap-3 pt-2">
 					{#if hasOptions && media}
 						<OnDemand load={() => import("../calls/device-settings.svelte")}>
-							{#snippet children(
-								DeviceSettings,
-							)}
+							{#snippet children(DeviceSettings)}
 								<DeviceSettings {media} />
 							{/snippet}
 						</OnDemand>

@@ -44,7 +44,7 @@ async function readSeries(
 ): Promise<Series> {
 	const first = await practiceApi.progress({ person, kind, limit: PAGE, trends: "if_ready" });
 	let { sessions } = first;
-	for (let page = first; !signal.aborted && onpage(sessions, kind) && page.has_more; ) {
+	for (let page = first; !signal.aborted && onpage(sessions, kind) && page.has_more;) {
 		page = await practiceApi.progress({ person, kind, before: sessions.at(-1)!.from, limit: PAGE });
 		sessions = [...sessions, ...page.sessions];
 	}

@@ -25,14 +25,10 @@ const label = $derived(name === undefined ? "Plan for a room" : `Plan for ${name
 </script>
 
 <DialogButton {label} icon={CalendarCheck} text="Plan" testid="set-plan" buttonClass="btn">
-	{#snippet children(
-		close,
-	)}
+	{#snippet children(close)}
 		<h2 class="wrap-anywhere">{label}</h2>
 		<OnDemand load={() => import("./host-plan-form.svelte")} {close}>
-			{#snippet children(
-				HostPlanForm,
-			)}
+			{#snippet children(HostPlanForm)}
 				<HostPlanForm {rooms} {person} {close} saved={() => onchange?.()} />
 			{/snippet}
 		</OnDemand>

@@ -142,14 +142,10 @@ function startResting(): void {
 			testid="reminder"
 			buttonClass="btn btn-ghost px-2 text-link"
 		>
-			{#snippet children(
-				close,
-			)}
+			{#snippet children(close)}
 				<h2>Reminder</h2>
 				<OnDemand load={() => import("./reminder-form.svelte")} {close}>
-					{#snippet children(
-						ReminderForm,
-					)}
+					{#snippet children(ReminderForm)}
 						<ReminderForm {plan} description={[summary, origin].filter(Boolean).join(" · ")} {close} />
 					{/snippet}
 				</OnDemand>
@@ -177,9 +173,7 @@ function startResting(): void {
 		{@render sourceChoice()}
 	{/if}
 	<OnDemand load={() => import("./own-plan-editor.svelte")}>
-		{#snippet children(
-			OwnPlanEditor,
-		)}
+		{#snippet children(OwnPlanEditor)}
 			<OwnPlanEditor {mine} />
 		{/snippet}
 	</OnDemand>

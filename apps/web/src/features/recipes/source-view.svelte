@@ -74,11 +74,7 @@ function onkeydown(event: KeyboardEvent): void {
 }
 </script>
 
-{#snippet pick(
-	text: string,
-	line: number,
-	mark?: KeyMark,
-)}
+{#snippet pick(text: string, line: number, mark?: KeyMark)}
 	{@const isPicked = isCurrent && isSelected(line, mark)}
 	{@const isFirst = mark ? mark === firstKey : line === 0}
 	<button

@@ -23,9 +23,7 @@ const { name, sensors, span, shown }: Props = $props();
 	text="Play as live sensors"
 	testid="play-live"
 >
-	{#snippet children(
-		close,
-	)}
+	{#snippet children(close)}
 		<PlayLiveForm {name} {sensors} {span} {shown} {close} />
 	{/snippet}
 </DialogButton>

@@ -20,9 +20,7 @@ function add(event: SubmitEvent & { currentTarget: HTMLFormElement }, close: () 
 </script>
 
 <DialogButton label="New phase" icon={ListPlus} text="New phase" testid="new-phase">
-	{#snippet children(
-		close,
-	)}
+	{#snippet children(close)}
 		<h2>New phase</h2>
 		<form onsubmit={(event) => add(event, close)}>
 			<label class="field">

@@ -93,9 +93,7 @@ const wantsPause = $derived(guided?.pauses.some(({ user_id }) => user_id === per
 		</button>
 		{#if person.me?.is_guest}
 			<OnDemand load={() => import("../account/keep-or-delete.svelte")}>
-				{#snippet children(
-					KeepOrDelete,
-				)}
+				{#snippet children(KeepOrDelete)}
 					<KeepOrDelete class="basis-full pb-1.5" />
 				{/snippet}
 			</OnDemand>

@@ -12,9 +12,7 @@ const hasSession = $derived(live.lastGuidedId !== undefined);
 
 {#if hasSession}
 	<OnDemand load={() => import("./session-bar.svelte")}>
-		{#snippet children(
-			SessionBar,
-		)}
+		{#snippet children(SessionBar)}
 			<SessionBar {live} />
 		{/snippet}
 	</OnDemand>

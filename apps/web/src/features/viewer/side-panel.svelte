@@ -147,9 +147,7 @@ function choose(key: string | undefined): void {
 				testid="alarm-{measured.attributeId}"
 				buttonClass="btn panel-button"
 			>
-				{#snippet children(
-					close,
-				)}
+				{#snippet children(close)}
 					<h2>Alarm for {measured.label} of {measured.sensor.sensor_name}</h2>
 					{#if measured.filter !== null}
 						<p>This alarm checks the raw signal. For an alarm on the filtered one, keep it as a formula.</p>

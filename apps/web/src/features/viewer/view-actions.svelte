@@ -23,9 +23,7 @@ let { viewer, title, isAdding = $bindable(false) }: Props = $props();
 {#if viewer.view.lanes.length > 0}
 	<SaveView href={clockHref} suggestedName={title} />
 	<DialogButton label="More actions for this view" icon={Ellipsis} testid="view-menu">
-		{#snippet children(
-			close,
-		)}
+		{#snippet children(close)}
 			<ViewMenu {viewer} {title} href={clockHref()} {close} />
 		{/snippet}
 	</DialogButton>

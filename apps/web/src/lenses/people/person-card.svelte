@@ -55,10 +55,7 @@ const charge = $derived(battery.facts?.value.unit === "%" ? Number(battery.facts
 const isLow = $derived(charge <= LOW_BATTERY);
 </script>
 
-{#snippet figure(
-	name: string,
-	{ facts, subject }: LiveSignal,
-)}
+{#snippet figure(name: string, { facts, subject }: LiveSignal)}
 	<span class="figure" data-measure={name}>
 		<b class:unknown={facts === undefined || facts.value.text === "—"}>{facts?.value.text || "—"}</b>
 		<small class="text-caption">{facts?.value.unit}</small>

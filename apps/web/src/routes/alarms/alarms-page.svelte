@@ -19,9 +19,7 @@ const attributes = $derived(directory.get(sensorId ?? "")?.attributes ?? []);
 <PageHeader title="Alarms">
 	{#if list.all && directory.ids.length > 0}
 		<DialogButton label="New alarm" text="New alarm" icon={Plus} testid="new-alarm">
-			{#snippet children(
-				close,
-			)}
+			{#snippet children(close)}
 				<h2>New alarm</h2>
 				<label class="field">
 					<span>Sensor</span>

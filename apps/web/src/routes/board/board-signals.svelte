@@ -26,9 +26,7 @@ const entries = $derived(
 		{#if sensor && board.signals.length > 0}
 			{@const id = sensor.sensor_id}
 			<DialogButton label="Recipe" icon={ListChecks} text="Recipe" testid="recipe">
-				{#snippet children(
-					close,
-				)}
+				{#snippet children(close)}
 					<RecipeDialog {id} {close} />
 				{/snippet}
 			</DialogButton>

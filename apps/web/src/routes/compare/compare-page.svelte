@@ -41,9 +41,7 @@ const isAligned = $derived(timeline.mode === "aligned");
 				icon={Activity}
 				testid="analyse-synchrony"
 			>
-				{#snippet children(
-					close,
-				)}
+				{#snippet children(close)}
 					<SynchronyDialog {sensors} window={axis.span()} {close} />
 				{/snippet}
 			</DialogButton>

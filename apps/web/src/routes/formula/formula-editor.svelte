@@ -76,9 +76,7 @@ async function save(event: SubmitEvent): Promise<void> {
 				testid="insert-signal"
 				buttonClass="btn"
 			>
-				{#snippet children(
-					close,
-				)}
+				{#snippet children(close)}
 					<SignalPicker
 						title="Insert a signal"
 						{nearIds}

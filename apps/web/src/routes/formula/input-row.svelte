@@ -42,9 +42,7 @@ function remove(): void {
 		testid="choose-{name}"
 		buttonClass="btn h-auto justify-start text-left font-normal wrap-anywhere {input ? "" : "border-primary"}"
 	>
-		{#snippet children(
-			close,
-		)}
+		{#snippet children(close)}
 			<SignalPicker
 				title="Signal for “{name}”"
 				{nearIds}

@@ -118,9 +118,7 @@ function dismiss(items: readonly AttentionItem[]): void {
 		</header>
 		{#if lines.length > 0}
 			<FoldList {lines} first={{ phone: 3, wide: 6 }} testid="more-concerns" listsPeople={hasOnlyPeople}>
-				{#snippet line(
-					index,
-				)}
+				{#snippet line(index)}
 					{@const item = lines[index]!}
 					{@const { days, detail, href, isDismissible, kind, text } = item}
 					<div class="line">

@@ -71,9 +71,7 @@ $effect(() => {
 {#snippet demoCard()}
 	{#if demoRoom}
 		<OnDemand load={() => import("./demo-room-card.svelte")}>
-			{#snippet children(
-				DemoRoomCard,
-			)}
+			{#snippet children(DemoRoomCard)}
 				<DemoRoomCard room={demoRoom} />
 			{/snippet}
 		</OnDemand>
@@ -114,9 +112,7 @@ $effect(() => {
 			</p>
 			{#if person.isOperator}
 				<OnDemand load={() => import("./next-steps.svelte")}>
-					{#snippet children(
-						NextSteps,
-					)}
+					{#snippet children(NextSteps)}
 						<NextSteps {demoRoom} />
 					{/snippet}
 				</OnDemand>

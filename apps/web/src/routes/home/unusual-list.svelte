@@ -27,9 +27,7 @@ const lines = $derived.by(() => {
 		<h2 id="lately-unusual">Recent alerts</h2>
 		<p class="mt-0.5 text-muted text-sm">Changed recently; may be harmless.</p>
 		<FoldList {lines} first={{ phone: 2, wide: 3 }} testid="more-unusual">
-			{#snippet line(
-				index,
-			)}
+			{#snippet line(index)}
 				{@const { group, now } = lines[index]!}
 				<AlertLine {group} {now} />
 			{/snippet}

@@ -54,11 +54,7 @@ function timeAgoText(at: number | null): string {
 }
 </script>
 
-{#snippet fact(
-	term: string,
-	value: string,
-	classes?: ClassValue,
-)}
+{#snippet fact(term: string, value: string, classes?: ClassValue)}
 	<div>
 		<dt>{term}</dt>
 		<dd class={classes}>{value}</dd>

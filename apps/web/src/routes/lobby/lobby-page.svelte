@@ -158,9 +158,7 @@ const hrefOf = (id: string): string => router.keeping(["q", LAYOUT_PARAMETER], r
 					{#snippet emptyAction()}
 						{#if lens && person.isOperator}
 							<OnDemand load={() => import("./scenario-offer.svelte")}>
-								{#snippet children(
-									ScenarioOffer,
-								)}
+								{#snippet children(ScenarioOffer)}
 									<ScenarioOffer lensId={lens.id} />
 								{/snippet}
 							</OnDemand>

@@ -96,9 +96,7 @@ const remove = (id: string) => attempt.run(() => messageApi.unmap(id).then(chang
 				</ul>
 				{#if message.fields.length > 0}
 					<DialogButton label="Recipe" icon={ListChecks} text="Recipe" testid="map">
-						{#snippet children(
-							close,
-						)}
+						{#snippet children(close)}
 							<TopicRecipeForm
 								{message}
 								{close}

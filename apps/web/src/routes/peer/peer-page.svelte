@@ -37,9 +37,7 @@ function takeOverIfVisible(): void {
 		<h1 class="min-w-0 flex-1 wrap-anywhere">{title}</h1>
 		{#if live.link && live.phase !== "left"}
 			<DialogButton label="Leave" icon={LogOut} text="Leave" testid="leave" buttonClass="btn">
-				{#snippet children(
-					close,
-				)}
+				{#snippet children(close)}
 					<h2>Leave this room?</h2>
 					<p>This deletes the room's copy from this browser. Changes that are saved only here are lost.</p>
 					<Problem message={leaving.problem} />

@@ -19,12 +19,7 @@ const response = $derived(
 );
 </script>
 
-{#snippet list(
-	title: string,
-	things: PublicPerson["rooms"],
-	hrefOf: (id: string) => string,
-	none: string,
-)}
+{#snippet list(title: string, things: PublicPerson["rooms"], hrefOf: (id: string) => string, none: string)}
 	<section class="card-surface grid gap-1 p-4" aria-label={title}>
 		<h2>{title}</h2>
 		{#each things as { id, name } (id)}

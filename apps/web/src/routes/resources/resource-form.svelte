@@ -22,7 +22,7 @@ const { fields, columns, row, save }: Props = $props();
 
 const attempt = new Attempt();
 const before = untrack(() => inputsOf(fields, row?.values));
-let inputs = $state(structuredClone(before));
+const inputs = $state(structuredClone(before));
 
 function submit(event: SubmitEvent): void {
 	event.preventDefault();

@@ -44,9 +44,7 @@ async function copy(button: HTMLElement): Promise<void> {
 	testid="device-link"
 	bind:isOpen
 >
-	{#snippet children(
-		close,
-	)}
+	{#snippet children(close)}
 		<h2>New phone for {name}</h2>
 		<p>
 			The link signs one device in as {name}, and signs out all others. It works once and expires in 10

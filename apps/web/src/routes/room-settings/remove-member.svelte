@@ -8,9 +8,7 @@ const { name, room, remove }: { name: string; room: RoomView; remove: () => void
 </script>
 
 <DialogButton label="Remove {name}" icon={UserMinus} text="Remove" testid="remove-member">
-	{#snippet children(
-		close,
-	)}
+	{#snippet children(close)}
 		<h2>Remove {name}?</h2>
 		<p>
 			They leave the room and its call immediately. The room gets a new code, so its old invite links stop

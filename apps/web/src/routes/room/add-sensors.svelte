@@ -48,9 +48,7 @@ async function toggle(box: HTMLInputElement, sensorId: string): Promise<void> {
 </script>
 
 <DialogButton label="Sensors in this room" icon={Plus} text="Sensors" testid="bring" bind:isOpen>
-	{#snippet children(
-		close,
-	)}
+	{#snippet children(close)}
 		<h2>Sensors in this room</h2>
 		<p><ConsentText room={live.room} /></p>
 		<p>

@@ -37,9 +37,7 @@ async function copy(button: HTMLElement): Promise<void> {
 
 {#if code !== null}
 	<DialogButton label="Invite people" icon={UserPlus} text="Invite" testid="invite" {buttonClass}>
-		{#snippet children(
-			close,
-		)}
+		{#snippet children(close)}
 			<h2>Invite people to {name}</h2>
 			<p>
 				People can scan the QR code, open the link, or enter the room code on the sign-in page. No account is
@@ -47,9 +45,7 @@ async function copy(button: HTMLElement): Promise<void> {
 			</p>
 			<div class="aspect-square w-[min(100%,240px)] justify-self-center">
 				<OnDemand load={() => import("../../ui/qr-code.svelte")}>
-					{#snippet children(
-						QrCode,
-					)}
+					{#snippet children(QrCode)}
 						<QrCode text={link} label="QR code to join {name}" />
 					{/snippet}
 				</OnDemand>

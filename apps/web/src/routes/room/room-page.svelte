@@ -144,9 +144,7 @@ const join = () => joining.run(() => roomApi.joinOpen(roomId));
 
 {#if room?.waiting?.length && !live.end}
 	<OnDemand load={() => import("../../features/rooms/waiting/waiting-list.svelte")}>
-		{#snippet children(
-			WaitingList,
-		)}
+		{#snippet children(WaitingList)}
 			<WaitingList {live} />
 		{/snippet}
 	</OnDemand>
@@ -168,9 +166,7 @@ const join = () => joining.run(() => roomApi.joinOpen(roomId));
 		{#snippet pending()}
 			<Loading class="page">Joining …</Loading>
 		{/snippet}
-		{#snippet children(
-			Stage,
-		)}
+		{#snippet children(Stage)}
 			{#key roomId}
 				<Stage {live} {room} {signals} onended={() => (endedId = live.lastGuidedId)} />
 			{/key}
@@ -178,18 +174,14 @@ const join = () => joining.run(() => roomApi.joinOpen(roomId));
 	</OnDemand>
 {:else if room.is_practice && room.my_role && !(asksToJoin && live.guided)}
 	<OnDemand load={() => import("../../features/practice/practice-exit.svelte")}>
-		{#snippet children(
-			PracticeExit,
-		)}
+		{#snippet children(PracticeExit)}
 			<PracticeExit {live} />
 		{/snippet}
 	</OnDemand>
 {:else if asksToJoin && room.my_role}
 	<div data-whole-page>
 		<OnDemand load={() => import("../../features/meeting/join-form.svelte")}>
-			{#snippet children(
-				JoinForm,
-			)}
+			{#snippet children(JoinForm)}
 				<JoinForm {room} {takesPart} action="Join" {enter}>
 					<p>
 						{#if callNow.interrupted?.id === roomId}
@@ -213,9 +205,7 @@ const join = () => joining.run(() => roomApi.joinOpen(roomId));
 	<Loading class="page">Joining …</Loading>
 {:else if course?.value && !asksForSignals}
 	<OnDemand load={() => import("./group-overview.svelte")}>
-		{#snippet children(
-			GroupOverview,
-		)}
+		{#snippet children(GroupOverview)}
 			<GroupOverview {live} {room} course={course.value!} onchange={() => course.refresh()} />
 		{/snippet}
 	</OnDemand>

@@ -21,13 +21,9 @@ const {
 	testid="sessions"
 	{buttonClass}
 >
-	{#snippet children(
-		close,
-	)}
+	{#snippet children(close)}
 		<OnDemand load={() => import("../../features/sessions/room-sessions.svelte")} {close}>
-			{#snippet children(
-				RoomSessions,
-			)}
+			{#snippet children(RoomSessions)}
 				<RoomSessions {live} {room} {close} />
 			{/snippet}
 		</OnDemand>

@@ -45,9 +45,7 @@ function shareScreen(close: () => void): void {
 </script>
 
 <DialogButton label="Show…" icon={Presentation} text="Show…" testid="show">
-	{#snippet children(
-		close,
-	)}
+	{#snippet children(close)}
 		<h2>Show</h2>
 		<div class="grid grid-cols-2 gap-2">
 			{#each views as { label, name } (name)}

@@ -36,9 +36,7 @@ const isSharingScreen = $derived(media?.sending.screen_enabled);
 	{/if}
 	{#if live.takesPart}
 		<DialogButton label="My signals" icon={HeartPulse} text="My signals" testid="my-signals">
-			{#snippet children(
-				close,
-			)}
+			{#snippet children(close)}
 				<MySignals {live} {room} {close} />
 			{/snippet}
 		</DialogButton>

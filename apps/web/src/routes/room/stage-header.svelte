@@ -64,9 +64,7 @@ $effect(() => {
 		<Invite {room} />
 	{/if}
 	<DialogButton label="More" icon={Ellipsis} text="More" testid="more" bind:isOpen>
-		{#snippet children(
-			close,
-		)}
+		{#snippet children(close)}
 			<div class="hstack justify-between">
 				<h2>More</h2>
 				<button type="button" class="btn" onclick={close}>Done</button>

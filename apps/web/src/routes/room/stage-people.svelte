@@ -146,9 +146,7 @@ function muteOf(person: RoomPerson): (() => void) | undefined {
 {:else if isCircleLarge && hasRows}
 	<div class="side" style:--count={rows.length}>
 		<OnDemand load={() => import("../../features/circle/host-rows.svelte")}>
-			{#snippet children(
-				HostRows,
-			)}
+			{#snippet children(HostRows)}
 				<HostRows
 					people={rows}
 					{pacerHistory}

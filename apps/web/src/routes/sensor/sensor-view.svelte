@@ -153,10 +153,7 @@ $effect(() => (isEmpty ? dwell(id) : undefined));
 			{@render about()}
 		{:else if timeline.isReady}
 			<Viewer {viewer} {about} actions={phone.current ? undefined : viewActions}>
-				{#snippet settings(
-					{ attribute, label },
-					close,
-				)}
+				{#snippet settings({ attribute, label }, close)}
 					<AttributeForm sensorId={id} {attribute} {label} {close} />
 				{/snippet}
 			</Viewer>

@@ -27,9 +27,7 @@ async function copy(button: HTMLElement): Promise<void> {
 	</p>
 	<div class="min-h-11 border-b border-line pb-3.5 box-content">
 		<OnDemand load={() => import("../../features/boards/board-choice.svelte")}>
-			{#snippet children(
-				BoardChoice,
-			)}
+			{#snippet children(BoardChoice)}
 				<BoardChoice />
 			{/snippet}
 		</OnDemand>

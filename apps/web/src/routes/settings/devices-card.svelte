@@ -56,9 +56,7 @@ void attempt.run(read);
 					icon={Settings2}
 					testid="device-settings"
 				>
-					{#snippet children(
-						close,
-					)}
+					{#snippet children(close)}
 						<DeviceForm {device} {close} {tokenEnded} changed={() => attempt.run(read)} />
 					{/snippet}
 				</DialogButton>

@@ -34,10 +34,7 @@ function show(choice: string): void {
 }
 </script>
 
-{#snippet day(
-	name: string,
-	label: string,
-)}
+{#snippet day(name: string, label: string)}
 	<label>
 		<span class="text-caption">{label}</span>
 		<input

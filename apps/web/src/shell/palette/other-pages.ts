@@ -13,14 +13,7 @@ type InNavigation = (typeof OPEN_TO_ALL | typeof ADMIN_PAGES)[number]["page"];
 
 /** The pages about one thing. The search finds that thing, or the page that lists it. */
 type WithId =
-	| "person"
-	| "practice"
-	| "report"
-	| "room"
-	| "room-settings"
-	| "sensor"
-	| "session"
-	| "statistics";
+	"person" | "practice" | "report" | "room" | "room-settings" | "sensor" | "session" | "statistics";
 
 /** The type makes a new page an error until the navigation or the search has it. */
 export const OTHER_PAGES: Readonly<Record<Exclude<PageName, PublicPage | InNavigation | WithId>, OtherPage>> =

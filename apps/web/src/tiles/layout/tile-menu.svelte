@@ -86,12 +86,7 @@ function restore(): void {
 }
 </script>
 
-{#snippet step(
-	target: number,
-	label: string,
-	Icon: typeof ArrowLeft,
-	testid: string,
-)}
+{#snippet step(target: number, label: string, Icon: typeof ArrowLeft, testid: string)}
 	<button
 		type="button"
 		class="btn"

@@ -74,7 +74,7 @@ function selectedRanges(
 	const positions = selectedPositions(attribute, Math.max(position, attribute.ring.tail), end);
 	const pieces: SampleRange[] = [];
 	let expected = position;
-	for (let k = 0; k < positions.length; ) {
+	for (let k = 0; k < positions.length;) {
 		const from = positions[k]!;
 		let to = from + 1;
 		for (k++; positions[k] === to; k++) to++;

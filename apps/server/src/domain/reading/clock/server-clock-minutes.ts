@@ -66,7 +66,7 @@ export class ServerClockMinutes implements Minutes {
 
 	async *#partsBetween(start: number, to: number): AsyncGenerator<ClockSpan[]> {
 		const timeline = this.#timeline;
-		for (let from = start; from <= to; ) {
+		for (let from = start; from <= to;) {
 			const spans = spansOf(timeline, { from, to });
 			if (spans.length === 1) yield spans;
 			if (spans.length <= 1) return;
@@ -94,7 +94,7 @@ export class ServerClockMinutes implements Minutes {
 		});
 		if (edges.length === 0 || (!drifts && offsetMs % MINUTE_MS === 0))
 			return this.#device.read(device, (minute) => visit(converted(minute)));
-		for (let from = device.from; from <= device.to; ) {
+		for (let from = device.from; from <= device.to;) {
 			const to = Math.min(device.to, (Math.floor(from / BLOCK_MS) + 1) * BLOCK_MS - 1);
 			const minutes: Minute[] = [];
 			await this.#device.read({ from, to }, (minute) => minutes.push(minute));

@@ -54,7 +54,7 @@ it("finds each readable sample at its server time, through every method and for 
 			const timeline = new ClockMap(randomPeriods(rng), NOW);
 			// The device times that a clock has skipped get samples too, so that periods overlap.
 			const stored: number[] = [];
-			for (let time = START - HOUR_MS; time < START + 4 * HOUR_MS; ) {
+			for (let time = START - HOUR_MS; time < START + 4 * HOUR_MS;) {
 				stored.push(time);
 				time += rng.chance(0.01) ? 30 * MINUTE_MS : rng.int(1_000, 30_000);
 			}

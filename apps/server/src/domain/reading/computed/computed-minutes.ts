@@ -65,7 +65,7 @@ export class ComputedMinutes implements Minutes {
 
 	/** Searches day by day, because the budget would reject a long range as a whole. */
 	async #firstKnown({ from, to }: TimeRange): Promise<number | undefined> {
-		for (let start = from; start <= to; ) {
+		for (let start = from; start <= to;) {
 			const next = await this.#results.first({ from: start, to }, this.#fields);
 			if (next === undefined) break;
 			const day = { from: start, to: Math.min(to, Math.floor(next.times[0]!) + DAY_MS) };
@@ -79,7 +79,7 @@ export class ComputedMinutes implements Minutes {
 	}
 
 	async #lastKnown({ from, to }: TimeRange): Promise<number | undefined> {
-		for (let end = to; end >= from; ) {
+		for (let end = to; end >= from;) {
 			const last = await this.#results.last({ from, to: end }, this.#fields);
 			if (last === undefined) break;
 			if (Number.isFinite(last.values[0])) return last.times[0];

@@ -141,7 +141,7 @@ class ResultGaps {
 		for (; this.#readable[this.#part]!.to + 1 <= times[0]!; this.#part++) this.#isInterrupted = true;
 		if (!values.includes(Number.NaN)) return this.#addKnown(times);
 		const stride = values.length / times.length;
-		for (let row = 0; row < times.length; ) {
+		for (let row = 0; row < times.length;) {
 			const start = row;
 			while (row < times.length && isKnown(values, row * stride, stride)) row++;
 			if (row > start) this.#addKnown(times.subarray(start, row));

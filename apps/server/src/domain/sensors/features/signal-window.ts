@@ -70,7 +70,7 @@ export class SignalWindow {
 	 * @param values A non-finite value counts as a gap.
 	 */
 	take(times: Float64Array, values: Float64Array, from: number, to: number): void {
-		for (let k = from; k < to; ) {
+		for (let k = from; k < to;) {
 			const bucket = Math.floor(times[k]! / BUCKET_MS);
 			if (bucket !== this.#bucket) this.#goTo(bucket);
 			const end = (bucket + 1) * BUCKET_MS;

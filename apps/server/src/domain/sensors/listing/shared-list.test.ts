@@ -12,7 +12,7 @@ it("serialises a list once for concurrent callers and returns it to one per turn
 		const { json } = await list.get();
 		texts.push(`${json}`);
 		// Blocks the event loop briefly, as sending a large list does.
-		for (const end = performance.now() + 2; performance.now() < end; );
+		for (const end = performance.now() + 2; performance.now() < end;);
 	});
 	await Promise.all(all);
 	clearInterval(count);

@@ -179,7 +179,7 @@ export class EmbeddedPostgres {
 	async #joinOrLock(cluster: string): Promise<number | FileLock> {
 		const { logger } = this.#options;
 		const began = this.#clock.monotonic();
-		for (let isNoticed = false; ; ) {
+		for (let isNoticed = false; ;) {
 			const port = await runningPort(cluster);
 			if (port !== undefined) return port;
 			// Do not start a second server if a local one is recovering or listens in another network namespace. On Windows a
@@ -253,7 +253,7 @@ export class EmbeddedPostgres {
 		rotate(log);
 		const deadline = this.#clock.monotonic() + ORPHAN_TIMEOUT_MS;
 		let { port } = readAccess(cluster);
-		for (let attempt = 1; ; ) {
+		for (let attempt = 1; ;) {
 			port = await freePort(port);
 			const from = statSync(log, { throwIfNoEntry: false })?.size ?? 0;
 			const failure = await startPostmaster({

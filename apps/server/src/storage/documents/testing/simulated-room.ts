@@ -88,7 +88,7 @@ class SettlingClock extends FakeClock {
 	}
 
 	override async flush(): Promise<void> {
-		for (let quiet = 0; quiet < QUIET_TURNS; ) {
+		for (let quiet = 0; quiet < QUIET_TURNS;) {
 			const before = this.#messages();
 			await nextTurn();
 			quiet = this.#messages() === before ? quiet + 1 : 0;

@@ -83,7 +83,7 @@ export async function* readSignal(
 	}
 	let lastCount = 0;
 	for (const part of parts)
-		for (let from = part.from; from <= part.to; ) {
+		for (let from = part.from; from <= part.to;) {
 			const longest = { from, to: Math.min(part.to, Math.floor(from + spanMs) - 1) };
 			const { page, to } = await reader.runQueued(sensor_id, async (client, obtain) => {
 				const to = isCounted ? await endOfPage(client, series_id, longest, pageSamples) : longest.to;

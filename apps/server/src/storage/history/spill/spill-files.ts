@@ -54,7 +54,7 @@ export const spillFiles: SpillFiles = {
 		});
 		return {
 			async append(bytes) {
-				for (let at = 0; at < bytes.length; ) at += (await handle.write(bytes, at)).bytesWritten;
+				for (let at = 0; at < bytes.length;) at += (await handle.write(bytes, at)).bytesWritten;
 			},
 			close: () => handle.close(),
 		};

@@ -19,8 +19,7 @@ export const error = (message: Phrase, advice: Phrase): Finding => ({ status: "e
 
 /** The certificate that an HTTPS server presented, or the reason why the connection failed. */
 export type ServedCertificate =
-	| { readonly validFrom: number; readonly validTo: number }
-	| { readonly failure: string };
+	{ readonly validFrom: number; readonly validTo: number } | { readonly failure: string };
 
 /** The input of the checks. A running server and `sensocto doctor` each fill in what they can observe. */
 export interface Observations {

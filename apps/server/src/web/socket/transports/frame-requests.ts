@@ -23,7 +23,7 @@ export function acceptFrameBodies(app: TypedApp, allowedOrigins: readonly string
 /** Yields the frames of a body, one per line. */
 export function* framesOf(body: unknown): Generator<Buffer> {
 	if (!(body instanceof Buffer)) return;
-	for (let at = 0; at < body.length; ) {
+	for (let at = 0; at < body.length;) {
 		const newline = body.indexOf(NEWLINE, at);
 		const end = newline < 0 ? body.length : newline;
 		if (end > at) yield body.subarray(at, end);

@@ -123,9 +123,7 @@ function deliveryText(delivery: Threshold["deliveries"]["mail"]): string {
 	<div class="actions flex flex-wrap gap-1.5">
 		<button type="button" class="btn btn-sm" disabled={isSending} onclick={test}>Send a test</button>
 		<DialogButton label="Edit" text="Edit" icon={Pencil} testid="threshold-edit">
-			{#snippet children(
-				close,
-			)}
+			{#snippet children(close)}
 				<h2>{title}</h2>
 				<ThresholdForm
 					sensorId={sensor_id}
@@ -151,11 +149,7 @@ function deliveryText(delivery: Threshold["deliveries"]["mail"]): string {
 	</div>
 </SettingsCard>
 
-{#snippet channel(
-	name: string,
-	result: string,
-	isFailing: boolean,
-)}
+{#snippet channel(name: string, result: string, isFailing: boolean)}
 	<p><b>{name}:</b> <span class:problem={isFailing}>{result}</span></p>
 {/snippet}
 

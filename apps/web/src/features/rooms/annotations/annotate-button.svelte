@@ -48,9 +48,7 @@ const save = (event: SubmitEvent, close: () => void) => {
 </script>
 
 <DialogButton label="Annotate this moment" icon={Flag} text="Annotate" testid="mark" bind:isOpen>
-	{#snippet children(
-		close,
-	)}
+	{#snippet children(close)}
 		<form onsubmit={(event) => save(event, close)}>
 			<h2>Annotate {clockTime(at)}</h2>
 			<label class="field">

@@ -27,11 +27,7 @@ let listed = $state(PAGE_SIZE);
 const newest = $derived(annotations.toSorted((a, b) => b.at - a.at));
 </script>
 
-{#snippet words(
-	data: Annotation["data"],
-	at: number,
-	author: string,
-)}
+{#snippet words(data: Annotation["data"], at: number, author: string)}
 	{data.text ?? (data.until ? "Time range" : "Annotation")}
 	<small>{momentText(at, now)} · {author}</small>
 {/snippet}

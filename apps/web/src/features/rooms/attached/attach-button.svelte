@@ -9,9 +9,7 @@ const props: Omit<ComponentProps<typeof AttachForm>, "close"> = $props();
 
 <div>
 	<DialogButton label="Attach my signals" icon={Paperclip} text="Attach my signals" testid="attach">
-		{#snippet children(
-			close,
-		)}
+		{#snippet children(close)}
 			<AttachForm {...props} {close} />
 		{/snippet}
 	</DialogButton>

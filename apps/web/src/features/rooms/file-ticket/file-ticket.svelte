@@ -28,9 +28,7 @@ async function copy(command: string, button: HTMLElement): Promise<void> {
 
 {#if isOffered}
 	<DialogButton label="Download ticket" icon={Ticket} text="Download ticket" testid="file-ticket">
-		{#snippet children(
-			close,
-		)}
+		{#snippet children(close)}
 			<h2>Download ticket</h2>
 			{#await issue()}
 				<Loading />

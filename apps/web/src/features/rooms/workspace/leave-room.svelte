@@ -26,9 +26,7 @@ const leave = () =>
 </script>
 
 <DialogButton label="Leave room" icon={LogOut} text="Leave room" testid="leave">
-	{#snippet children(
-		close,
-	)}
+	{#snippet children(close)}
 		<h2>Leave {name}?</h2>
 		<p>
 			{isPublic ? "You can rejoin at any time." : "To rejoin, you need the room code or link."}

@@ -74,9 +74,7 @@ const side = new StoredNumber("room-side", 340);
 		</div>
 		<aside class="vstack">
 			<OnDemand load={() => import("./room-side.svelte")}>
-				{#snippet children(
-					RoomSide,
-				)}
+				{#snippet children(RoomSide)}
 					<RoomSide {live} {panel} />
 				{/snippet}
 			</OnDemand>

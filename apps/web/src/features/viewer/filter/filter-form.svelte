@@ -100,11 +100,7 @@ function apply(filter: string | null): void {
 }
 </script>
 
-{#snippet choice(
-	stage: keyof FilterSettings,
-	label: string,
-	choices: readonly string[],
-)}
+{#snippet choice(stage: keyof FilterSettings, label: string, choices: readonly string[])}
 	{@const chosen = settings?.[stage] ?? ""}
 	{@const options = [...new Set(["", ...choices, chosen])]}
 	<label class="field">

@@ -138,9 +138,7 @@ function reveal(element: HTMLElement): void {
 			buttonClass="lane-menu"
 			bind:isOpen={isMenuOpen}
 		>
-			{#snippet children(
-				close,
-			)}
+			{#snippet children(close)}
 				<LaneMenu {viewer} {lane} {signals} {plots} {settings} {opensFilter} {close} />
 			{/snippet}
 		</DialogButton>

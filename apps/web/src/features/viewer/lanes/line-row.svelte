@@ -133,9 +133,7 @@ function step(timeMs: number, direction: 1 | -1): number | undefined {
 	<PlotSurface {viewer} {label} {reading} {step} scale={isScalable ? scale : undefined} testid="trend">
 		{#if isDrawn && signal.kind === "spectrogram"}
 			<OnDemand load={() => import("./spectrogram-canvas.svelte")}>
-				{#snippet children(
-					SpectrogramCanvas,
-				)}
+				{#snippet children(SpectrogramCanvas)}
 					<SpectrogramCanvas {viewer} line={plot.lines[0]!} {lane} />
 				{/snippet}
 			</OnDemand>

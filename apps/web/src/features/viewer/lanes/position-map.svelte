@@ -38,9 +38,7 @@ const place = $derived(drawn.last ? coordinatesText(drawn.last, 5) : "no positio
 		{#snippet pending()}
 			<Loading>Loading the map …</Loading>
 		{/snippet}
-		{#snippet children(
-			MapView,
-		)}
+		{#snippet children(MapView)}
 			<MapView
 				tracks={[drawn]}
 				brightFromMs={0}

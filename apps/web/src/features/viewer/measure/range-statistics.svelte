@@ -153,10 +153,7 @@ function deviationText(column: number): string {
 }
 </script>
 
-{#snippet row(
-	label: string,
-	statistic: Statistic,
-)}
+{#snippet row(label: string, statistic: Statistic)}
 	<tr>
 		<th scope="row">{label}</th>
 		{#each columns as stats, column (column)}

@@ -15,9 +15,7 @@ const props: Measured & { group: PanelGroup; name: string } = $props();
 	testid="spectrum"
 	buttonClass="btn panel-button"
 >
-	{#snippet children(
-		close,
-	)}
+	{#snippet children(close)}
 		<SpectrumResult {...props} {close} />
 	{/snippet}
 </DialogButton>

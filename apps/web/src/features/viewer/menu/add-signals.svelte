@@ -32,9 +32,7 @@ const onadd = (signals: readonly SignalId[]): void =>
 </script>
 
 <DialogButton label="Add signals" text="Signals" icon={Plus} testid="add-signals" bind:isOpen>
-	{#snippet children(
-		close,
-	)}
+	{#snippet children(close)}
 		<h2>Add signals</h2>
 		<input
 			class="input"

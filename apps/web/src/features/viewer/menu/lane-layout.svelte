@@ -71,19 +71,13 @@ function setKind(name: string): void {
 }
 </script>
 
-{#snippet mover(
-	target: string | undefined,
-	text: string,
-)}
+{#snippet mover(target: string | undefined, text: string)}
 	{#if target !== undefined}
 		<button type="button" class="btn" onclick={() => apply((all) => moved(all, key, target))}>{text}</button>
 	{/if}
 {/snippet}
 
-{#snippet limit(
-	name: "low" | "high",
-	text: string,
-)}
+{#snippet limit(name: "low" | "high", text: string)}
 	{@const stored = lane[name]}
 	<label class="field flex-1">
 		<span class="text-caption">{text} {shown?.unit}</span>

@@ -19,7 +19,7 @@ interface Row {
 	hidden: number[];
 }
 
-let rows = $state(untrack(rowsOfView));
+const rows = $state(untrack(rowsOfView));
 let search = $state("");
 let dragged: Row | undefined;
 

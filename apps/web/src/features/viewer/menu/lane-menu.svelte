@@ -57,11 +57,7 @@ async function save(): Promise<void> {
 }
 </script>
 
-{#snippet opener(
-	target: typeof page,
-	text: string,
-	testid: string,
-)}
+{#snippet opener(target: typeof page, text: string, testid: string)}
 	<button type="button" class="btn" data-testid={testid} onclick={() => (page = target)}>{text}</button>
 {/snippet}
 
@@ -84,9 +80,7 @@ async function save(): Promise<void> {
 		{#snippet pending()}
 			<Loading />
 		{/snippet}
-		{#snippet children(
-			FilterForm,
-		)}
+		{#snippet children(FilterForm)}
 			<FilterForm {viewer} signal={[signal, ...signals].find(isFilterable)!} {close} />
 		{/snippet}
 	</OnDemand>

@@ -15,9 +15,7 @@ const author = $derived(annotation?.author);
 </script>
 
 <DialogButton label="Delete note" icon={Trash2} testid="delete-note">
-	{#snippet children(
-		close,
-	)}
+	{#snippet children(close)}
 		<div class="grid gap-3">
 			<h2>Delete note</h2>
 			<p class="wrap-anywhere">{note.text}</p>

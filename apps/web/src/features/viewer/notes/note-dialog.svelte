@@ -8,9 +8,7 @@ import NoteForm from "./note-form.svelte";
 const props: Omit<ComponentProps<typeof NoteForm>, "close"> = $props();
 </script>
 
-{#snippet children(
-	close: () => void,
-)}
+{#snippet children(close: () => void)}
 	<NoteForm {...props} {close} />
 {/snippet}
 

@@ -49,9 +49,7 @@ function save(event: SubmitEvent, close: () => void): Promise<void> {
 </script>
 
 <DialogButton label="Save view" icon={Bookmark} text="Save view" testid="save-view" bind:isOpen>
-	{#snippet children(
-		close,
-	)}
+	{#snippet children(close)}
 		<form onsubmit={(event) => save(event, close)}>
 			<h2>Save view</h2>
 			<label class="field">

@@ -42,9 +42,10 @@ function choose(mode: TimeMode): void {
 	</p>
 	<div class="relative h-6 overflow-hidden text-caption" data-testid="time-axis">
 		<div class="time-area" bind:clientWidth={axis.widthPx}>
-			{#each viewer.ticks.filter(
-				({ atMs }) => xOf(atMs) < axis.widthPx - EDGE_PX,
-			) as { atMs, text }, index (index)}
+			{#each viewer.ticks.filter(({ atMs }) => xOf(atMs) < axis.widthPx - EDGE_PX) as {
+				atMs,
+				text,
+			}, index (index)}
 				<span class="tick" style:translate="calc({Math.round(xOf(atMs))}px - 50%)" aria-hidden="true"
 					>{text}</span
 				>

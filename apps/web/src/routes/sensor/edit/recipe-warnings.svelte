@@ -56,9 +56,7 @@ $effect(() => {
 			testid="check-recipe"
 			bind:isOpen
 		>
-			{#snippet children(
-				close,
-			)}
+			{#snippet children(close)}
 				<RecipeDialog {id} {close} />
 			{/snippet}
 		</DialogButton>

@@ -18,9 +18,7 @@ const isImported = $derived(props.isImported);
 	{#await importApi.list({ sensor: id }).catch(() => []) then imports}
 		{#if imports.length === 1}
 			<DialogButton label="Read again" icon={RefreshCw} text="Read again" testid="read-again">
-				{#snippet children(
-					close,
-				)}
+				{#snippet children(close)}
 					<ImportDialog replaced={imports[0]} {close} />
 				{/snippet}
 			</DialogButton>
@@ -30,9 +28,7 @@ const isImported = $derived(props.isImported);
 	{#await props.permissions.mayEditRecipe then mayEdit}
 		{#if mayEdit}
 			<DialogButton label="Recipe" icon={ListChecks} text="Recipe" testid="recipe">
-				{#snippet children(
-					close,
-				)}
+				{#snippet children(close)}
 					<RecipeDialog {id} {close} />
 				{/snippet}
 			</DialogButton>

@@ -17,9 +17,7 @@ const { permissions, sensor }: { permissions: SensorPermissions; sensor: SensorS
 			text="Settings"
 			testid="sensor-care"
 		>
-			{#snippet children(
-				close,
-			)}
+			{#snippet children(close)}
 				<SensorForm {sensor} {close} />
 			{/snippet}
 		</DialogButton>

@@ -43,9 +43,7 @@ $effect(() => void read());
 					text="Related sensors"
 					testid="links"
 				>
-					{#snippet children(
-						close,
-					)}
+					{#snippet children(close)}
 						<LinkForm {sensor} {links} {close} changed={read} />
 					{/snippet}
 				</DialogButton>

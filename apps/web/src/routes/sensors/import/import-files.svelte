@@ -32,9 +32,7 @@ $effect(() => {
 />
 
 <DialogButton label="Import files" icon={FileUp} text="Import" testid="import" bind:isOpen>
-	{#snippet children(
-		close,
-	)}
+	{#snippet children(close)}
 		<ImportDialog {dropped} {close} />
 	{/snippet}
 </DialogButton>

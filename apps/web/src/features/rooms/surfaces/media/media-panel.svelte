@@ -135,9 +135,7 @@ const eventsOf = (id: string): RoomEvents => ({
 		{#if hasJoined}
 			{#key shown.id}
 				<PlayableSource source={shown.source} download={live.peer?.download}>
-					{#snippet children(
-						source,
-					)}
+					{#snippet children(source)}
 						<MediaScreen
 							item={{ ...shown, source }}
 							state={player}

@@ -28,7 +28,7 @@ export async function readSceneFile(
 	const announced = Number(response.headers.get("content-length"));
 	let bytes = new Uint8Array(0);
 	let at = 0;
-	for (const reader = response.body.getReader(); ; ) {
+	for (const reader = response.body.getReader(); ;) {
 		const { done, value } = await reader.read();
 		if (done) return at === bytes.length ? bytes : bytes.slice(0, at);
 		const size = Math.max(announced, at + value.length);

@@ -42,11 +42,7 @@ function edit(name: "rate" | BreathStage, input: HTMLInputElement, before: numbe
 }
 </script>
 
-{#snippet field(
-	name: "rate" | BreathStage,
-	label: string,
-	value: number,
-)}
+{#snippet field(name: "rate" | BreathStage, label: string, value: number)}
 	<label class="grid content-between gap-1 text-sm" class:col-span-full={name === "rate"}>
 		{label}
 		<input

@@ -62,9 +62,7 @@ const isEmpty = $derived(item === undefined);
 			/>
 			{#if item?.source.startsWith("/") && !playlist.peer}
 				<OnDemand load={() => import("../../file-ticket/file-ticket.svelte")}>
-					{#snippet children(
-						FileTicket,
-					)}
+					{#snippet children(FileTicket)}
 						<FileTicket {roomId} file={{ source: item.source }} />
 					{/snippet}
 				</OnDemand>
