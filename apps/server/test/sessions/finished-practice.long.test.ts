@@ -1,8 +1,8 @@
 import { DAY_MS, HOUR_MS, MINUTE_MS, PRACTICE_LIMITS, packSignal, roomSensorId } from "@sensocto/protocol";
 import type { FinishedPractice } from "@sensocto/protocol/schemas";
 import { afterAll, beforeAll, expect, it } from "vitest";
+import type { StoredPractice } from "../../../web/src/features/outbox/stored-practice.ts";
 import { deviceResults } from "../../../web/src/features/practice/device-results.ts";
-import type { StoredPractice } from "../../../web/src/features/practice/outbox/stored-practice.ts";
 import { uuidV7 } from "../../src/infrastructure/database/uuid-v7.ts";
 import { AUTH_REQUIRED, Caller } from "../harness/access-fixture.ts";
 import { denseSignal, finishedPractice, pacedBeats } from "../harness/finished-practice.ts";

@@ -1,4 +1,4 @@
-import { outbox } from "../features/practice/outbox/outbox.svelte.ts";
+import { outbox } from "../features/outbox/outbox.svelte.ts";
 import { cachePage } from "../features/rooms/document/cache-page.ts";
 import { sendOwnBacklogs } from "../features/sensing/sharing/own-backlogs.ts";
 

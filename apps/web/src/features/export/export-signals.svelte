@@ -11,6 +11,7 @@ import {
 	TABLE_FORMATS,
 } from "../../api/export-api.ts";
 import type { Recording } from "../../api/recording-api.ts";
+import { sessionApi } from "../../api/session-api.ts";
 import { distinctLabels } from "../../charts/readout/primary-attribute.ts";
 import type { TimeRange } from "../../charts/trend/trend-axis.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
@@ -19,7 +20,6 @@ import { duration } from "../../text/duration.ts";
 import { word } from "../../text/word.ts";
 import DialogButton from "../../ui/dialog-button.svelte";
 import Problem from "../../ui/problem.svelte";
-import { sessionApi } from "../sessions/session-api.ts";
 import { exportFilters } from "./export-filters.ts";
 import { exportedLanes, exportQuery, ORIGINS, type ShownSignal } from "./export-query.ts";
 import { EXPORT_RANGES, type ExportRangeKind, exportRange } from "./export-range.ts";

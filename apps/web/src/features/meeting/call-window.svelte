@@ -2,6 +2,7 @@
 import Maximize from "@lucide/svelte/icons/maximize-2";
 import PhoneOff from "@lucide/svelte/icons/phone-off";
 import { untrack } from "svelte";
+import { roomHref } from "../../api/room-api.ts";
 import { person } from "../../stores/account/me.svelte.ts";
 import { callNow, type MeetingRoom } from "../../stores/call-now.svelte.ts";
 import { directory } from "../../stores/directory.svelte.ts";
@@ -9,7 +10,6 @@ import type { FinalReason } from "../calls/call.svelte.ts";
 import CallDialog from "../calls/call-dialog.svelte";
 import CallNotices from "../calls/call-notices.svelte";
 import MediaButtons from "../calls/media-buttons.svelte";
-import { roomHref } from "../rooms/room-api.ts";
 import { meeting } from "./meeting.svelte.ts";
 import PersonTile from "./person-tile.svelte";
 import { callTiles } from "./tiles.ts";

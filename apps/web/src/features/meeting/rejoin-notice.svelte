@@ -1,8 +1,8 @@
 <script lang="ts">
+import { roomHref } from "../../api/room-api.ts";
 import { callNow, type MeetingRoom } from "../../stores/call-now.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { sharingNow } from "../../stores/sharing-now.svelte.ts";
-import { roomHref } from "../rooms/room-api.ts";
 import { deviceSensor } from "../sensing/device-sensor.svelte.ts";
 import { meeting } from "./meeting.svelte.ts";
 

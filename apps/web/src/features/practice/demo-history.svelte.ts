@@ -1,9 +1,9 @@
 import { DEMO_ROOM_ID } from "@sensocto/protocol";
 import type { GuidedSession } from "@sensocto/protocol/schemas";
 import { DEMO_PERSON_ID } from "../../api/demo-names.ts";
+import { sessionApi } from "../../api/session-api.ts";
 import { myRooms } from "../../stores/account/my-rooms.svelte.ts";
 import { poll } from "../../stores/poll.ts";
-import { sessionApi } from "../sessions/session-api.ts";
 
 /** Interval between requests while the demo room has no finished session, in ms. */
 const POLL_MS = 3_000;

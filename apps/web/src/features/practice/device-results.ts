@@ -2,7 +2,7 @@ import type { ExportedSignal } from "@sensocto/formats";
 import { progressOf } from "@sensocto/protocol";
 import type { PracticeSignal } from "@sensocto/protocol/schemas";
 import { type MainResults, mainResults } from "@sensocto/results";
-import { planOf, type SampleChunk, type StoredPractice, signalsOf } from "./outbox/stored-practice.ts";
+import { planOf, type SampleChunk, type StoredPractice, signalsOf } from "../outbox/stored-practice.ts";
 
 /** Computes the results of a practice on this device, from what the server will receive. Undefined without signals. */
 export async function deviceResults(

@@ -1,7 +1,7 @@
 <script lang="ts">
 import { person } from "../../stores/account/me.svelte.ts";
+import { outbox } from "../outbox/outbox.svelte.ts";
 import { cacheOwnCourse } from "./course.ts";
-import { outbox } from "./outbox/outbox.svelte.ts";
 import { OwnWeek } from "./own-week.svelte.ts";
 import { practisedText } from "./plan-text.ts";
 import { progressHref } from "./practice-api.ts";

@@ -3,8 +3,8 @@ import { person } from "../../stores/account/me.svelte.ts";
 import { ownCache } from "../../stores/account/own-cache.ts";
 import { session } from "../../stores/session.svelte.ts";
 import { staleness } from "../../stores/staleness.svelte.ts";
-import { outbox } from "./outbox/outbox.svelte.ts";
-import { startOf } from "./outbox/stored-practice.ts";
+import { outbox } from "../outbox/outbox.svelte.ts";
+import { startOf } from "../outbox/stored-practice.ts";
 import { practiceApi } from "./practice-api.ts";
 import { type PracticeDay, practiceDays } from "./practice-week.ts";
 

@@ -3,10 +3,10 @@ import type { Snippet } from "svelte";
 import { counted } from "../../text/counted.ts";
 import { dateTimeText } from "../../text/date-text.ts";
 import { duration } from "../../text/duration.ts";
+import { outbox } from "../outbox/outbox.svelte.ts";
+import { planOf, type StoredPractice, startOf } from "../outbox/stored-practice.ts";
 import FeelingScale from "./feeling-scale.svelte";
 import { MyPlan } from "./my-plan.svelte.ts";
-import { outbox } from "./outbox/outbox.svelte.ts";
-import { planOf, type StoredPractice, startOf } from "./outbox/stored-practice.ts";
 import { OwnWeek } from "./own-week.svelte.ts";
 import WeekDays from "./week-days.svelte";
 

@@ -1,10 +1,10 @@
 <script lang="ts">
 import { onMount } from "svelte";
 import { Attempt } from "../../api/attempt.svelte.ts";
+import { reportHref, sessionApi } from "../../api/session-api.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import Loading from "../../ui/loading.svelte";
 import type { RoomSession } from "../rooms/room-session.svelte.ts";
-import { reportHref, sessionApi } from "../sessions/session-api.ts";
 
 /** A practice room has only its stage. Leaving it ends the practice and opens the report. */
 const { live }: { live: RoomSession } = $props();

@@ -1,8 +1,8 @@
 <script lang="ts">
 import type { Feeling } from "@sensocto/protocol/schemas";
+import { outbox } from "../outbox/outbox.svelte.ts";
 import FeelingScale from "./feeling-scale.svelte";
 import { feelingText } from "./feeling-text.ts";
-import { outbox } from "./outbox/outbox.svelte.ts";
 
 /** How a person felt before and after a practice. It asks on the device on which the practice has just ended. */
 const { id, reported }: { id: string; reported?: Feeling | undefined } = $props();

@@ -13,14 +13,14 @@ import {
 import type { RunningSession, SessionProgress } from "@sensocto/protocol/schemas";
 import { on } from "svelte/events";
 import type { Me } from "../../api/account-api.ts";
+import { sessionApi } from "../../api/session-api.ts";
 import { session } from "../../stores/session.svelte.ts";
 import { meeting } from "../meeting/meeting.svelte.ts";
+import type { PracticeRecorder } from "../outbox/practice-recorder.ts";
+import { timesFrom } from "../outbox/stored-practice.ts";
 import { RoomSession, type SessionControls } from "../rooms/room-session.svelte.ts";
 import { continueSession, lastChangeAt, type ReceivedSession } from "../rooms/running-session.ts";
 import { ownSensorId } from "../sensing/remembered.ts";
-import { sessionApi } from "../sessions/session-api.ts";
-import type { PracticeRecorder } from "./outbox/practice-recorder.ts";
-import { timesFrom } from "./outbox/stored-practice.ts";
 import { practiceApi } from "./practice-api.ts";
 
 /** Interval between checks for the end of a phase, and between saves, in ms. */

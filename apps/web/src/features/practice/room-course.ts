@@ -1,5 +1,5 @@
 import type { GuidedSession, StoredPlan } from "@sensocto/protocol/schemas";
-import { sessionApi } from "../sessions/session-api.ts";
+import { sessionApi } from "../../api/session-api.ts";
 import { planApi } from "./plan-api.ts";
 
 /** What makes a room a group's room. */

@@ -1,6 +1,6 @@
 import { roomSensorId } from "@sensocto/protocol";
+import { roomApi } from "../../api/room-api.ts";
 import { session } from "../../stores/session.svelte.ts";
-import { roomApi } from "../rooms/room-api.ts";
 import type { deviceSensor } from "../sensing/device-sensor.svelte.ts";
 import { ownSensorId } from "../sensing/remembered.ts";
 import { SensorShare } from "../sensing/sharing/sensor-share.ts";

@@ -1,6 +1,6 @@
 <script lang="ts">
 import { dateTimeText } from "../../text/date-text.ts";
-import { outbox } from "./outbox/outbox.svelte.ts";
+import { outbox } from "../outbox/outbox.svelte.ts";
 
 /** Lists the practice that the server does not have yet. */
 const running = $derived(outbox.unsent.find(({ state }) => state.kind === "running"));

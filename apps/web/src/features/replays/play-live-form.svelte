@@ -2,11 +2,11 @@
 import type { RoomView } from "@sensocto/protocol";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { replayApi } from "../../api/replay-api.ts";
+import { roomApi } from "../../api/room-api.ts";
 import { sensorApi } from "../../api/sensor-api.ts";
 import { SPEEDS } from "../../stores/clock/speeds.ts";
 import { playingSpeed } from "../../text/playing-time.ts";
 import Problem from "../../ui/problem.svelte";
-import { roomApi } from "../rooms/room-api.ts";
 import { activeReplays } from "./active-replays.svelte.ts";
 
 interface Span {

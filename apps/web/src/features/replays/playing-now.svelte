@@ -5,12 +5,12 @@ import Square from "@lucide/svelte/icons/square";
 import { LOBBY_ROOM_ID } from "@sensocto/protocol";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { type Replay, replayApi } from "../../api/replay-api.ts";
+import { roomHref } from "../../api/room-api.ts";
 import { directory } from "../../stores/directory.svelte.ts";
 import { sensorHref } from "../../stores/navigation/route-match.ts";
 import { pulse } from "../../stores/pulse.svelte.ts";
 import { playingSpeed, playingTime } from "../../text/playing-time.ts";
 import Problem from "../../ui/problem.svelte";
-import { roomHref } from "../rooms/room-api.ts";
 import { activeReplays } from "./active-replays.svelte.ts";
 
 /** Maximum number of live sensors listed by name. */

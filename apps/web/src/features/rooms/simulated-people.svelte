@@ -1,8 +1,8 @@
 <script lang="ts">
 import { Attempt } from "../../api/attempt.svelte.ts";
+import { roomApi } from "../../api/room-api.ts";
 import { type SimulatorScenario, simulatorApi } from "../../api/simulator-api.ts";
 import Problem from "../../ui/problem.svelte";
-import { roomApi } from "./room-api.ts";
 
 const { roomId }: { roomId: string } = $props();
 

@@ -2,10 +2,10 @@
 import ListPlus from "@lucide/svelte/icons/list-plus";
 import { SESSION_LIMITS } from "@sensocto/protocol";
 import type { RunningSession } from "@sensocto/protocol/schemas";
+import { sessionApi } from "../../api/session-api.ts";
 import { controlAttempt } from "../../stores/control-attempt.svelte.ts";
 import DialogButton from "../../ui/dialog-button.svelte";
 import Problem from "../../ui/problem.svelte";
-import { sessionApi } from "./session-api.ts";
 
 const { guided }: { guided: RunningSession } = $props();
 

@@ -4,6 +4,7 @@ import { type RoomView, SESSION_LIMITS } from "@sensocto/protocol";
 import type { GuidedSession, PlannedPhase, Rhythm } from "@sensocto/protocol/schemas";
 import { untrack } from "svelte";
 import { Attempt } from "../../api/attempt.svelte.ts";
+import { sessionApi } from "../../api/session-api.ts";
 import { audio } from "../../stores/audio.svelte.ts";
 import { viewClock } from "../../stores/clock/view-clock.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
@@ -11,7 +12,6 @@ import { dateText } from "../../text/date-text.ts";
 import Problem from "../../ui/problem.svelte";
 import RhythmEditor from "../rooms/surfaces/pacer/rhythm-editor.svelte";
 import { PRESETS } from "../rooms/surfaces/pacer/rhythms.ts";
-import { sessionApi } from "./session-api.ts";
 import { builtInTemplates } from "./templates.ts";
 
 interface Props {

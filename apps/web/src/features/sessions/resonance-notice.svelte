@@ -1,7 +1,7 @@
 <script lang="ts">
 import type { SessionProgress } from "@sensocto/protocol/schemas";
 import { onDestroy, untrack } from "svelte";
-import DizzinessNotice, { dismissNotice } from "../practice/dizziness-notice.svelte";
+import DizzinessNotice, { dismissNotice } from "./dizziness-notice.svelte";
 
 /** The advice for a person's first resonance test. It stays for one phase, which is usually the warm-up. */
 const { guided }: { guided: SessionProgress } = $props();

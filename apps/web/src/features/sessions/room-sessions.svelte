@@ -3,13 +3,13 @@ import type { RoomView } from "@sensocto/protocol";
 import type { GuidedSession, Recording } from "@sensocto/protocol/schemas";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { recordingApi } from "../../api/recording-api.ts";
+import { reportHref, sessionApi } from "../../api/session-api.ts";
 import { person } from "../../stores/account/me.svelte.ts";
 import Problem from "../../ui/problem.svelte";
 import { type Attachable, attachableImport } from "../rooms/attached/attachable.ts";
 import AttachedRecordings from "../rooms/attached/attached-recordings.svelte";
 import type { RoomSession } from "../rooms/room-session.svelte.ts";
 import PlanForm from "./plan-form.svelte";
-import { reportHref, sessionApi } from "./session-api.ts";
 import SessionList from "./session-list.svelte";
 import SignalCheck from "./signal-check.svelte";
 

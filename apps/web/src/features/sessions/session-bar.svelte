@@ -1,5 +1,6 @@
 <script lang="ts">
 import X from "@lucide/svelte/icons/x";
+import { reportHref, screenHref, sessionApi } from "../../api/session-api.ts";
 import { person } from "../../stores/account/me.svelte.ts";
 import { controlAttempt } from "../../stores/control-attempt.svelte.ts";
 import { pulse } from "../../stores/pulse.svelte.ts";
@@ -10,7 +11,6 @@ import StorageNotice from "../recordings/storage-notice.svelte";
 import type { RoomSession } from "../rooms/room-session.svelte.ts";
 import { phaseProgress, phaseTimeText } from "./follow-phases.svelte.ts";
 import HostControls from "./host-controls.svelte";
-import { reportHref, screenHref, sessionApi } from "./session-api.ts";
 
 /** Shows the room's running session, and afterwards a link to its report. A practice opens its report by itself. */
 const { live, isOnStage = false }: { live: RoomSession; isOnStage?: boolean } = $props();
@@ -92,7 +92,7 @@ const wantsPause = $derived(guided?.pauses.some(({ user_id }) => user_id === per
 			<X size={16} />
 		</button>
 		{#if person.me?.is_guest}
-			<OnDemand load={() => import("../account/keep-or-delete.svelte")}>
+			<OnDemand load={() => import("../sign-out/keep-or-delete.svelte")}>
 				{#snippet children(KeepOrDelete)}
 					<KeepOrDelete class="basis-full pb-1.5" />
 				{/snippet}

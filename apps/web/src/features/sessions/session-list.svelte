@@ -1,10 +1,10 @@
 <script lang="ts">
 import Trash2 from "@lucide/svelte/icons/trash-2";
 import type { GuidedSession } from "@sensocto/protocol/schemas";
+import { reportHref, screenHref } from "../../api/session-api.ts";
 import { counted } from "../../text/counted.ts";
 import { dateTimeText } from "../../text/date-text.ts";
 import { duration } from "../../text/duration.ts";
-import { reportHref, screenHref } from "./session-api.ts";
 
 interface Props {
 	sessions: readonly GuidedSession[];

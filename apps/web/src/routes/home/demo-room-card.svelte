@@ -1,8 +1,8 @@
 <script lang="ts">
 import type { RoomView } from "@sensocto/protocol";
 import { Attempt } from "../../api/attempt.svelte.ts";
+import { reportHref } from "../../api/session-api.ts";
 import { DemoHistory } from "../../features/practice/demo-history.svelte.ts";
-import { reportHref } from "../../features/sessions/session-api.ts";
 import Problem from "../../ui/problem.svelte";
 import { enterDemoRoom } from "./enter-demo-room.ts";
 

@@ -1,7 +1,7 @@
 import type { RoomView } from "@sensocto/protocol";
+import { roomHref } from "../../api/room-api.ts";
+import { sessionApi } from "../../api/session-api.ts";
 import { meeting } from "../../features/meeting/meeting.svelte.ts";
-import { roomHref } from "../../features/rooms/room-api.ts";
-import { sessionApi } from "../../features/sessions/session-api.ts";
 import { audio } from "../../stores/audio.svelte.ts";
 import { callNow } from "../../stores/call-now.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";

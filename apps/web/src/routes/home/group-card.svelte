@@ -1,10 +1,10 @@
 <script lang="ts">
 import type { RoomView } from "@sensocto/protocol";
+import { roomHref } from "../../api/room-api.ts";
+import { reportHref, screenHref } from "../../api/session-api.ts";
 import PlanButton from "../../features/practice/plan-button.svelte";
 import { daysText } from "../../features/practice/plan-text.ts";
 import { readRoomCourse } from "../../features/practice/room-course.ts";
-import { roomHref } from "../../features/rooms/room-api.ts";
-import { reportHref, screenHref } from "../../features/sessions/session-api.ts";
 import { Current } from "../../stores/current.svelte.ts";
 import { counted } from "../../text/counted.ts";
 import Invite from "../room/invite.svelte";

@@ -1,9 +1,9 @@
 <script lang="ts">
 import type { RoomView } from "@sensocto/protocol";
+import { roomHref } from "../../api/room-api.ts";
+import { screenHref } from "../../api/session-api.ts";
 import PlanButton from "../../features/practice/plan-button.svelte";
 import PracticeSharing from "../../features/practice/practice-sharing.svelte";
-import { roomHref } from "../../features/rooms/room-api.ts";
-import { screenHref } from "../../features/sessions/session-api.ts";
 import { person } from "../../stores/account/me.svelte.ts";
 import { isHostOf, myRooms } from "../../stores/account/my-rooms.svelte.ts";
 import { counted } from "../../text/counted.ts";

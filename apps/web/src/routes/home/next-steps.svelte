@@ -3,10 +3,10 @@ import ChevronDown from "@lucide/svelte/icons/chevron-down";
 import type { RoomView } from "@sensocto/protocol";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { DEMO_SENSOR_ID } from "../../api/demo-names.ts";
+import { roomHref } from "../../api/room-api.ts";
+import { screenHref } from "../../api/session-api.ts";
 import { compareHref } from "../../charts/compare/compare-query.ts";
 import { DemoHistory } from "../../features/practice/demo-history.svelte.ts";
-import { roomHref } from "../../features/rooms/room-api.ts";
-import { screenHref } from "../../features/sessions/session-api.ts";
 import Problem from "../../ui/problem.svelte";
 import { enterDemoRoom } from "./enter-demo-room.ts";
 

@@ -1,6 +1,6 @@
 <script lang="ts">
 import type { GuidedSession } from "@sensocto/protocol/schemas";
-import { screenHref, sessionApi } from "../../features/sessions/session-api.ts";
+import { screenHref, sessionApi } from "../../api/session-api.ts";
 import { myRooms } from "../../stores/account/my-rooms.svelte.ts";
 import { poll } from "../../stores/poll.ts";
 import { timeText } from "../../text/date-text.ts";

@@ -1,12 +1,12 @@
 <script lang="ts">
 import type { RoomView } from "@sensocto/protocol";
-import KeepOrDelete from "../../features/account/keep-or-delete.svelte";
-import { userMayPractise } from "../../features/account/may-practise.ts";
-import RestrictedNotice from "../../features/account/restricted-notice.svelte";
-import { outbox } from "../../features/practice/outbox/outbox.svelte.ts";
+import { outbox } from "../../features/outbox/outbox.svelte.ts";
+import { userMayPractise } from "../../features/practice/may-practise.ts";
 import { practiceApi } from "../../features/practice/practice-api.ts";
 import PracticeCard from "../../features/practice/practice-card.svelte";
+import RestrictedNotice from "../../features/practice/restricted-notice.svelte";
 import ShareCard from "../../features/share/share-card.svelte";
+import KeepOrDelete from "../../features/sign-out/keep-or-delete.svelte";
 import { person } from "../../stores/account/me.svelte.ts";
 import { myRooms } from "../../stores/account/my-rooms.svelte.ts";
 import { usage } from "../../stores/account/usage.svelte.ts";

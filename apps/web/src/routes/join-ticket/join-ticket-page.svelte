@@ -1,8 +1,8 @@
 <script lang="ts">
 import { ApiError } from "../../api/api-error.ts";
 import { Attempt } from "../../api/attempt.svelte.ts";
+import { roomApi, roomHref } from "../../api/room-api.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
-import { roomApi, roomHref } from "../../features/rooms/room-api.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import EmptyState from "../../ui/empty-state.svelte";
 import Problem from "../../ui/problem.svelte";

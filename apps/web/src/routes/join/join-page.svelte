@@ -2,6 +2,8 @@
 import { onDestroy } from "svelte";
 import { accountApi } from "../../api/account-api.ts";
 import { ApiError } from "../../api/api-error.ts";
+import { roomApi, roomHref } from "../../api/room-api.ts";
+import { screenHref } from "../../api/session-api.ts";
 import AccountForm from "../../features/account/account-form.svelte";
 import RememberTerms from "../../features/account/remember-terms.svelte";
 import { signInHref } from "../../features/account/return-path.ts";
@@ -9,9 +11,7 @@ import { signInOptions } from "../../features/account/sign-in-options.svelte.ts"
 import SignedOutNotice from "../../features/account/signed-out-notice.svelte";
 import JoinForm from "../../features/meeting/join-form.svelte";
 import { meeting } from "../../features/meeting/meeting.svelte.ts";
-import { roomApi, roomHref } from "../../features/rooms/room-api.ts";
 import { joinWhenAdmitted } from "../../features/rooms/waiting/join-when-admitted.ts";
-import { screenHref } from "../../features/sessions/session-api.ts";
 import { person } from "../../stores/account/me.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";

@@ -1,8 +1,8 @@
 <script lang="ts">
 import { accountApi } from "../../api/account-api.ts";
+import { roomHref } from "../../api/room-api.ts";
 import AccountForm from "../../features/account/account-form.svelte";
 import RememberTerms from "../../features/account/remember-terms.svelte";
-import { roomHref } from "../../features/rooms/room-api.ts";
 import { continuePhone } from "../../features/sensing/remembered.ts";
 import { person } from "../../stores/account/me.svelte.ts";
 import type { PageProps } from "../pages.ts";

@@ -1,6 +1,6 @@
 <script lang="ts">
+import { roomApi, roomHref } from "../../api/room-api.ts";
 import AccountForm from "../../features/account/account-form.svelte";
-import { roomApi, roomHref } from "../../features/rooms/room-api.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 
 let name = $state("");

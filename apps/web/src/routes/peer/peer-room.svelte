@@ -5,7 +5,7 @@ import { seriesStyle } from "../../charts/series-color.ts";
 import AnnotationList from "../../features/rooms/annotations/annotation-list.svelte";
 import MediaPanel from "../../features/rooms/surfaces/media/media-panel.svelte";
 import Object3dPanel from "../../features/rooms/surfaces/object3d/object3d-panel.svelte";
-import PersonRow from "../../features/rooms/workspace/person-row.svelte";
+import PersonRow from "../../features/workspace/person-row.svelte";
 import { randomUuid } from "../../stores/random-uuid.ts";
 import { authorText } from "../../text/author-text.ts";
 import Problem from "../../ui/problem.svelte";

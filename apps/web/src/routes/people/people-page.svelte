@@ -2,10 +2,10 @@
 import type { HostedPerson } from "@sensocto/protocol/schemas";
 import { onDestroy, untrack } from "svelte";
 import { ApiError } from "../../api/api-error.ts";
+import { roomHref } from "../../api/room-api.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
 import PlanButton from "../../features/practice/plan-button.svelte";
 import { practiceApi } from "../../features/practice/practice-api.ts";
-import { roomHref } from "../../features/rooms/room-api.ts";
 import RoomFilter from "../../features/rooms/room-filter.svelte";
 import { personColors } from "../../lenses/people/sensor-colors.ts";
 import { myRooms } from "../../stores/account/my-rooms.svelte.ts";

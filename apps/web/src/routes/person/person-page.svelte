@@ -2,8 +2,8 @@
 import type { publicPersonSchema, ResponseBody } from "@sensocto/protocol/schemas";
 import { ApiError } from "../../api/api-error.ts";
 import { rest } from "../../api/rest-client.ts";
+import { roomHref } from "../../api/room-api.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
-import { roomHref } from "../../features/rooms/room-api.ts";
 import { sensorHref } from "../../stores/navigation/route-match.ts";
 import EmptyState from "../../ui/empty-state.svelte";
 import Loading from "../../ui/loading.svelte";

@@ -1,7 +1,7 @@
 <script lang="ts">
 import { onMount } from "svelte";
+import type { PracticeRecorder } from "../../features/outbox/practice-recorder.ts";
 import FeelingScale from "../../features/practice/feeling-scale.svelte";
-import type { PracticeRecorder } from "../../features/practice/outbox/practice-recorder.ts";
 
 /** Asks for the feeling during the first breaths of a practice that had no signal to wait for. */
 const { recorder }: { recorder: PracticeRecorder } = $props();

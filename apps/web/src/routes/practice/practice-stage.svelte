@@ -3,8 +3,8 @@ import { uuidV7 } from "@sensocto/protocol";
 import { onMount, untrack } from "svelte";
 import type { Me } from "../../api/account-api.ts";
 import { meeting } from "../../features/meeting/meeting.svelte.ts";
-import { outbox } from "../../features/practice/outbox/outbox.svelte.ts";
-import type { PracticeRecorder } from "../../features/practice/outbox/practice-recorder.ts";
+import { outbox } from "../../features/outbox/outbox.svelte.ts";
+import type { PracticeRecorder } from "../../features/outbox/practice-recorder.ts";
 import { PracticeSession } from "../../features/practice/practice-session.svelte.ts";
 import {
 	type PreparedPractice,

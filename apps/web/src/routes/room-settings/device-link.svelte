@@ -1,8 +1,8 @@
 <script lang="ts">
 import Smartphone from "@lucide/svelte/icons/smartphone";
 import { Attempt } from "../../api/attempt.svelte.ts";
+import { roomApi } from "../../api/room-api.ts";
 import { fetchShareAddresses, linkForOthers } from "../../api/share-api.ts";
-import { roomApi } from "../../features/rooms/room-api.ts";
 import { person } from "../../stores/account/me.svelte.ts";
 import { copyText } from "../../ui/copy-text.ts";
 import DialogButton from "../../ui/dialog-button.svelte";

@@ -1,6 +1,6 @@
 <script lang="ts">
+import { joinPath } from "../../api/room-api.ts";
 import { fetchShareAddresses, linkForOthers } from "../../api/share-api.ts";
-import { joinPath } from "../../features/rooms/room-api.ts";
 import { copyText } from "../../ui/copy-text.ts";
 import { Loaded } from "../../ui/loaded.svelte.ts";
 

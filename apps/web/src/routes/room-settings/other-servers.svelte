@@ -1,6 +1,6 @@
 <script lang="ts">
 import { Attempt } from "../../api/attempt.svelte.ts";
-import { roomApi } from "../../features/rooms/room-api.ts";
+import { roomApi } from "../../api/room-api.ts";
 import { poll } from "../../stores/poll.ts";
 import { copyText } from "../../ui/copy-text.ts";
 import QrCode from "../../ui/qr-code.svelte";

@@ -1,7 +1,7 @@
 <script lang="ts">
 import type { RoomView } from "@sensocto/protocol";
 import { Attempt } from "../../api/attempt.svelte.ts";
-import { type RoomChange, roomApi } from "../../features/rooms/room-api.ts";
+import { type RoomChange, roomApi } from "../../api/room-api.ts";
 import SettingsCard from "../../ui/settings-card.svelte";
 
 const { room }: { room: RoomView } = $props();

@@ -2,9 +2,9 @@
 import { type RoomMember, type RoomRole, type RoomView, roomTopic } from "@sensocto/protocol";
 import { untrack } from "svelte";
 import { Attempt } from "../../api/attempt.svelte.ts";
+import { roomApi, roomHref } from "../../api/room-api.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
 import KindsCard from "../../features/rooms/kinds/kinds-card.svelte";
-import { roomApi, roomHref } from "../../features/rooms/room-api.ts";
 import { SURFACES } from "../../features/rooms/surfaces/registry.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";

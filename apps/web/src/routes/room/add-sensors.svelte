@@ -1,10 +1,10 @@
 <script lang="ts">
 import Plus from "@lucide/svelte/icons/plus";
 import { Attempt } from "../../api/attempt.svelte.ts";
+import { roomApi } from "../../api/room-api.ts";
 import { sensorApi } from "../../api/sensor-api.ts";
 import ConsentText from "../../features/privacy/consent-text.svelte";
 import { acceptAudience } from "../../features/privacy/shown-audience.ts";
-import { roomApi } from "../../features/rooms/room-api.ts";
 import type { RoomSession } from "../../features/rooms/room-session.svelte.ts";
 import SimulatedPeople from "../../features/rooms/simulated-people.svelte";
 import { matchesSearch } from "../../lenses/lens-entries.ts";

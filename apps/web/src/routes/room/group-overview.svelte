@@ -1,14 +1,14 @@
 <script lang="ts">
 import type { RoomView } from "@sensocto/protocol";
+import { roomHref } from "../../api/room-api.ts";
+import { reportHref } from "../../api/session-api.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
 import PlanButton from "../../features/practice/plan-button.svelte";
 import { daysText, planText } from "../../features/practice/plan-text.ts";
 import type { RoomCourse } from "../../features/practice/room-course.ts";
-import { roomHref } from "../../features/rooms/room-api.ts";
 import type { RoomSession } from "../../features/rooms/room-session.svelte.ts";
-import PeoplePanel from "../../features/rooms/workspace/people-panel.svelte";
-import { reportHref } from "../../features/sessions/session-api.ts";
 import SessionNotice from "../../features/sessions/session-notice.svelte";
+import PeoplePanel from "../../features/workspace/people-panel.svelte";
 import { session } from "../../stores/session.svelte.ts";
 import { counted } from "../../text/counted.ts";
 import { dayText } from "../../text/date-text.ts";

@@ -1,6 +1,6 @@
 <script lang="ts">
 import type { RoomRole } from "@sensocto/protocol";
-import type { RoomHomeServer } from "../../features/rooms/room-api.ts";
+import type { RoomHomeServer } from "../../api/room-api.ts";
 import { counted } from "../../text/counted.ts";
 import { dateTimeText } from "../../text/date-text.ts";
 import { word } from "../../text/word.ts";

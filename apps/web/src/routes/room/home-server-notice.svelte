@@ -1,5 +1,5 @@
 <script lang="ts">
-import { type RoomHomeServer, roomApi } from "../../features/rooms/room-api.ts";
+import { type RoomHomeServer, roomApi } from "../../api/room-api.ts";
 import { poll } from "../../stores/poll.ts";
 import { dateTimeText } from "../../text/date-text.ts";
 import HomeRoom from "./home-room.svelte";

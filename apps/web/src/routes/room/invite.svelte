@@ -1,9 +1,9 @@
 <script lang="ts">
 import UserPlus from "@lucide/svelte/icons/user-plus";
 import type { RoomView } from "@sensocto/protocol";
+import { joinPath, roomHref } from "../../api/room-api.ts";
 import { fetchShareAddresses, isLoopback, linkForOthers } from "../../api/share-api.ts";
 import { signInOptions } from "../../features/account/sign-in-options.svelte.ts";
-import { joinPath, roomHref } from "../../features/rooms/room-api.ts";
 import { isHostOf } from "../../stores/account/my-rooms.svelte.ts";
 import { copyText } from "../../ui/copy-text.ts";
 import DialogButton from "../../ui/dialog-button.svelte";

@@ -1,8 +1,8 @@
 <script lang="ts">
 import Phone from "@lucide/svelte/icons/phone";
 import { type CallState, callTopic, type RoomView } from "@sensocto/protocol";
+import { screenHref } from "../../api/session-api.ts";
 import { meeting } from "../../features/meeting/meeting.svelte.ts";
-import { screenHref } from "../../features/sessions/session-api.ts";
 import { session } from "../../stores/session.svelte.ts";
 
 /** Opens the join form, and shows how many people are in the call. A user who has already joined follows the call. */

@@ -8,8 +8,8 @@ import AnnotateButton from "../../features/rooms/annotations/annotate-button.sve
 import AnnotationsPanel from "../../features/rooms/annotations/annotations-panel.svelte";
 import type { RoomSession } from "../../features/rooms/room-session.svelte.ts";
 import SoundSettings from "../../features/rooms/surfaces/pacer/sound-settings.svelte";
-import PeoplePanel from "../../features/rooms/workspace/people-panel.svelte";
 import NewPhase from "../../features/sessions/new-phase.svelte";
+import PeoplePanel from "../../features/workspace/people-panel.svelte";
 import { controlAttempt } from "../../stores/control-attempt.svelte.ts";
 import DialogButton from "../../ui/dialog-button.svelte";
 import Problem from "../../ui/problem.svelte";

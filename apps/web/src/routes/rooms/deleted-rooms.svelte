@@ -1,6 +1,6 @@
 <script lang="ts">
 import { Attempt } from "../../api/attempt.svelte.ts";
-import { type DeletedRoom, roomApi, roomHref } from "../../features/rooms/room-api.ts";
+import { type DeletedRoom, roomApi, roomHref } from "../../api/room-api.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { dateText } from "../../text/date-text.ts";
 import Problem from "../../ui/problem.svelte";

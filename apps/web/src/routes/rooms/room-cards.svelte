@@ -1,7 +1,7 @@
 <script lang="ts">
 import Lock from "@lucide/svelte/icons/lock";
 import type { RoomView } from "@sensocto/protocol";
-import { roomHref } from "../../features/rooms/room-api.ts";
+import { roomHref } from "../../api/room-api.ts";
 import { counted } from "../../text/counted.ts";
 import { word } from "../../text/word.ts";
 

@@ -1,8 +1,8 @@
 <script lang="ts">
 import type { RoomView } from "@sensocto/protocol";
 import { Attempt } from "../../api/attempt.svelte.ts";
+import { type DeletedRoom, roomApi, roomHref, ticketPath } from "../../api/room-api.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
-import { type DeletedRoom, roomApi, roomHref, ticketPath } from "../../features/rooms/room-api.ts";
 import { person } from "../../stores/account/me.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import Loading from "../../ui/loading.svelte";

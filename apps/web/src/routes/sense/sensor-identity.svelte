@@ -1,9 +1,9 @@
 <script lang="ts">
 import { LIMITS, type RoomView } from "@sensocto/protocol";
 import { Attempt } from "../../api/attempt.svelte.ts";
+import { roomApi, roomHref } from "../../api/room-api.ts";
 import ConsentText from "../../features/privacy/consent-text.svelte";
 import { acceptAudience } from "../../features/privacy/shown-audience.ts";
-import { roomApi, roomHref } from "../../features/rooms/room-api.ts";
 import { deviceSensor } from "../../features/sensing/device-sensor.svelte.ts";
 import { person } from "../../stores/account/me.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";

@@ -1,9 +1,9 @@
 <script lang="ts">
 import type { GuidedSession } from "@sensocto/protocol/schemas";
 import { ApiError } from "../../api/api-error.ts";
+import { screenHref, sessionApi } from "../../api/session-api.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
 import RoomFilter from "../../features/rooms/room-filter.svelte";
-import { screenHref, sessionApi } from "../../features/sessions/session-api.ts";
 import SessionList from "../../features/sessions/session-list.svelte";
 import { myRooms } from "../../stores/account/my-rooms.svelte.ts";
 import { Current } from "../../stores/current.svelte.ts";

@@ -2,8 +2,8 @@
 import { accountApi, type Me } from "../../api/account-api.ts";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { saveDownload } from "../../api/export-api.ts";
-import { signOutWith } from "../../features/account/sign-out-with.ts";
-import UnsentWarning from "../../features/practice/unsent-warning.svelte";
+import { signOutWith } from "../../features/sign-out/sign-out-with.ts";
+import UnsentWarning from "../../features/sign-out/unsent-warning.svelte";
 import SettingsCard from "../../ui/settings-card.svelte";
 import GuestWarning from "./guest-warning.svelte";
 

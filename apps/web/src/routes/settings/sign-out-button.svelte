@@ -1,9 +1,9 @@
 <script lang="ts">
 import { accountApi } from "../../api/account-api.ts";
 import type { Attempt } from "../../api/attempt.svelte.ts";
-import { signOutWith } from "../../features/account/sign-out-with.ts";
-import { outbox } from "../../features/practice/outbox/outbox.svelte.ts";
-import UnsentWarning from "../../features/practice/unsent-warning.svelte";
+import { outbox } from "../../features/outbox/outbox.svelte.ts";
+import { signOutWith } from "../../features/sign-out/sign-out-with.ts";
+import UnsentWarning from "../../features/sign-out/unsent-warning.svelte";
 import GuestWarning from "./guest-warning.svelte";
 
 /** Signs out an account or an access token. If that would lose data, the first click only warns. */

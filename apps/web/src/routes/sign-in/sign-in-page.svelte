@@ -2,6 +2,7 @@
 import { storeAccessToken } from "../../api/access-token.ts";
 import { accountApi } from "../../api/account-api.ts";
 import { ApiError } from "../../api/api-error.ts";
+import { joinPath } from "../../api/room-api.ts";
 import AccountForm from "../../features/account/account-form.svelte";
 import MailSent from "../../features/account/mail-sent.svelte";
 import ProviderProblem from "../../features/account/provider-problem.svelte";
@@ -9,7 +10,6 @@ import RegistrationNotice from "../../features/account/registration-notice.svelt
 import { returnPath } from "../../features/account/return-path.ts";
 import { signInOptions } from "../../features/account/sign-in-options.svelte.ts";
 import SignedOutNotice from "../../features/account/signed-out-notice.svelte";
-import { joinPath } from "../../features/rooms/room-api.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import Problem from "../../ui/problem.svelte";
 

@@ -1,13 +1,13 @@
 import type { Channel } from "@sensocto/client";
 import { type Annotation, belongsInDocument, LOBBY_ROOM_ID, withMembership } from "@sensocto/protocol";
 import { SvelteMap } from "svelte/reactivity";
+import { roomApi } from "../../../api/room-api.ts";
 import { person as self } from "../../../stores/account/me.svelte.ts";
 import { offlineWork } from "../../../stores/offline-work.svelte.ts";
 import { randomUuid } from "../../../stores/random-uuid.ts";
 import { session } from "../../../stores/session.svelte.ts";
 import type { StorageState } from "../document/document-store.ts";
 import type { RoomDocument } from "../document/room-document.ts";
-import { roomApi } from "../room-api.ts";
 import { throttleLatest } from "../throttle-latest.ts";
 import { RoomMemberIds } from "./room-member-ids.svelte.ts";
 

@@ -1,6 +1,6 @@
 import type { Channel } from "@sensocto/client";
 import { SvelteMap } from "svelte/reactivity";
-import { roomApi } from "../room-api.ts";
+import { roomApi } from "../../../api/room-api.ts";
 
 /** The ids of a room's members. They are loaded once per join, and then follow the channel's events. */
 export class RoomMemberIds {

@@ -1,6 +1,6 @@
 import type { RoomView } from "@sensocto/protocol";
 import { ApiError } from "../../../api/api-error.ts";
-import { roomApi } from "../room-api.ts";
+import { roomApi } from "../../../api/room-api.ts";
 
 /** Interval between the attempts to join, in ms. */
 const RETRY_MS = 2_000;

@@ -1,10 +1,10 @@
 <script lang="ts">
 import { untrack } from "svelte";
+import { roomApi } from "../../../api/room-api.ts";
 import { audio } from "../../../stores/audio.svelte.ts";
 import { controlAttempt } from "../../../stores/control-attempt.svelte.ts";
 import { withTaggedNames } from "../../../text/tagged-names.ts";
 import Problem from "../../../ui/problem.svelte";
-import { roomApi } from "../room-api.ts";
 import type { RoomSession } from "../room-session.svelte.ts";
 
 /** The people in the waiting room, whom only hosts receive. Shows nothing while it is empty. */

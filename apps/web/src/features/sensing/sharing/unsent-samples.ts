@@ -6,7 +6,7 @@ import {
 	type SocketOptions,
 } from "@sensocto/client";
 import { DAY_MS } from "@sensocto/protocol";
-import { IndexedStore } from "../../practice/outbox/indexed-store.ts";
+import { IndexedStore } from "../../outbox/indexed-store.ts";
 
 /** Minimum time between two saves, in ms. A save writes the whole buffer, so the time grows by 1 ms per ten samples. */
 const SAVE_MS = 1_000;

@@ -1,6 +1,6 @@
 import type { GuidedSession, PlannedPhase, SessionProgress } from "@sensocto/protocol/schemas";
-import { withDemoNames } from "../../api/demo-names.ts";
-import { rest } from "../../api/rest-client.ts";
+import { withDemoNames } from "./demo-names.ts";
+import { rest } from "./rest-client.ts";
 
 type SessionKey = Pick<SessionProgress, "id" | "room_id">;
 

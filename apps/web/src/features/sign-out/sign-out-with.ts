@@ -2,7 +2,7 @@ import { storeAccessToken } from "../../api/access-token.ts";
 import { accountApi } from "../../api/account-api.ts";
 import { deviceStorage } from "../../api/browser-storage.ts";
 import { person } from "../../stores/account/me.svelte.ts";
-import { outbox } from "../practice/outbox/outbox.svelte.ts";
+import { outbox } from "../outbox/outbox.svelte.ts";
 import { deleteDocuments } from "../rooms/document/document-store.ts";
 import { discardBacklogs } from "../sensing/sharing/unsent-samples.ts";
 

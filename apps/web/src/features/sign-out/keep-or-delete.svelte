@@ -7,10 +7,10 @@ import { pulse } from "../../stores/pulse.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
 import { timeText } from "../../text/date-text.ts";
 import Problem from "../../ui/problem.svelte";
-import UnsentWarning from "../practice/unsent-warning.svelte";
-import RememberTerms from "./remember-terms.svelte";
-import { signInOptions } from "./sign-in-options.svelte.ts";
+import RememberTerms from "../account/remember-terms.svelte";
+import { signInOptions } from "../account/sign-in-options.svelte.ts";
 import { signOutWith } from "./sign-out-with.ts";
+import UnsentWarning from "./unsent-warning.svelte";
 
 /** Asks a guest who is not remembered what should become of their results. It renders nothing for anyone else. */
 const { class: className = "" }: { class?: string } = $props();

@@ -1,7 +1,7 @@
 <script lang="ts">
 import type { Snippet } from "svelte";
-import { avatarText } from "../../../charts/series-color.ts";
-import { word } from "../../../text/word.ts";
+import { avatarText } from "../../charts/series-color.ts";
+import { word } from "../../text/word.ts";
 
 interface Props {
 	name: string;

@@ -1,14 +1,14 @@
 <script lang="ts">
 import type { SharedMedia, SharedObject3D } from "@sensocto/protocol";
 import { SvelteSet } from "svelte/reactivity";
-import { router } from "../../../stores/navigation/router.svelte.ts";
-import { word } from "../../../text/word.ts";
-import AnnotationsPanel from "../annotations/annotations-panel.svelte";
-import type { RoomSession } from "../room-session.svelte.ts";
-import { followRoomClock } from "../room-time.svelte.ts";
-import { panelOf } from "../surfaces/panels.ts";
-import type { Shared } from "../surfaces/playlist/shared-playlist.svelte.ts";
-import { enabledSurfaces } from "../surfaces/registry.ts";
+import { router } from "../../stores/navigation/router.svelte.ts";
+import { word } from "../../text/word.ts";
+import AnnotationsPanel from "../rooms/annotations/annotations-panel.svelte";
+import type { RoomSession } from "../rooms/room-session.svelte.ts";
+import { followRoomClock } from "../rooms/room-time.svelte.ts";
+import { panelOf } from "../rooms/surfaces/panels.ts";
+import type { Shared } from "../rooms/surfaces/playlist/shared-playlist.svelte.ts";
+import { enabledSurfaces } from "../rooms/surfaces/registry.ts";
 import PeoplePanel from "./people-panel.svelte";
 
 interface Props {

@@ -1,11 +1,11 @@
 <script lang="ts">
 import LogOut from "@lucide/svelte/icons/log-out";
-import { Attempt } from "../../../api/attempt.svelte.ts";
-import { router } from "../../../stores/navigation/router.svelte.ts";
-import DialogButton from "../../../ui/dialog-button.svelte";
-import Problem from "../../../ui/problem.svelte";
-import { meeting } from "../../meeting/meeting.svelte.ts";
-import { roomApi } from "../room-api.ts";
+import { Attempt } from "../../api/attempt.svelte.ts";
+import { roomApi } from "../../api/room-api.ts";
+import { router } from "../../stores/navigation/router.svelte.ts";
+import DialogButton from "../../ui/dialog-button.svelte";
+import Problem from "../../ui/problem.svelte";
+import { meeting } from "../meeting/meeting.svelte.ts";
 import OwnSharing from "./own-sharing.svelte";
 
 interface Props {

@@ -1,13 +1,13 @@
 <script lang="ts">
-import { findLens } from "../../../lenses/registry.ts";
-import { person as self } from "../../../stores/account/me.svelte.ts";
-import { router } from "../../../stores/navigation/router.svelte.ts";
-import { word } from "../../../text/word.ts";
-import ChangeName from "../../account/change-name.svelte";
-import RememberMe from "../../account/remember-me.svelte";
-import { roomHref } from "../room-api.ts";
-import type { RoomSession } from "../room-session.svelte.ts";
-import { findSurface } from "../surfaces/registry.ts";
+import { roomHref } from "../../api/room-api.ts";
+import { findLens } from "../../lenses/registry.ts";
+import { person as self } from "../../stores/account/me.svelte.ts";
+import { router } from "../../stores/navigation/router.svelte.ts";
+import { word } from "../../text/word.ts";
+import ChangeName from "../account/change-name.svelte";
+import RememberMe from "../account/remember-me.svelte";
+import type { RoomSession } from "../rooms/room-session.svelte.ts";
+import { findSurface } from "../rooms/surfaces/registry.ts";
 import LeaveRoom from "./leave-room.svelte";
 import OwnSharing from "./own-sharing.svelte";
 import PersonRow from "./person-row.svelte";

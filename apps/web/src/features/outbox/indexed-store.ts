@@ -1,4 +1,4 @@
-import { committed, settled } from "../../../ui/indexed-db.ts";
+import { committed, settled } from "../../ui/indexed-db.ts";
 import type { PracticeChange, PracticeStore } from "./practice-store.ts";
 import type { SampleChunk, StoredPractice } from "./stored-practice.ts";
 

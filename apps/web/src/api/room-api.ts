@@ -14,8 +14,8 @@ import type {
 	roomHomeServerSchema,
 	roomTicketSchema,
 } from "@sensocto/protocol/schemas";
-import { rest } from "../../api/rest-client.ts";
-import { withTaggedNames } from "../../text/tagged-names.ts";
+import { withTaggedNames } from "../text/tagged-names.ts";
+import { rest } from "./rest-client.ts";
 
 /** Room settings that the owner can change. */
 export type RoomChange = Partial<

@@ -1,16 +1,16 @@
 <script lang="ts">
 import type { Snippet } from "svelte";
-import type { Lens } from "../../../lenses/registry.ts";
-import { shareVerdictStyle } from "../../../lenses/synchrony/verdict-style.ts";
-import { router } from "../../../stores/navigation/router.svelte.ts";
-import { StoredNumber } from "../../../stores/stored-number.svelte.ts";
-import { word } from "../../../text/word.ts";
-import Divider from "../../../ui/divider.svelte";
-import OnDemand from "../../../ui/on-demand.svelte";
-import { shareAnnotations } from "../annotations/share-annotations.svelte.ts";
-import type { RoomSession } from "../room-session.svelte.ts";
-import HeldControl from "../surfaces/control/held-control.svelte";
-import { enabledSurfaces, findSurface, SURFACES } from "../surfaces/registry.ts";
+import type { Lens } from "../../lenses/registry.ts";
+import { shareVerdictStyle } from "../../lenses/synchrony/verdict-style.ts";
+import { router } from "../../stores/navigation/router.svelte.ts";
+import { StoredNumber } from "../../stores/stored-number.svelte.ts";
+import { word } from "../../text/word.ts";
+import Divider from "../../ui/divider.svelte";
+import OnDemand from "../../ui/on-demand.svelte";
+import { shareAnnotations } from "../rooms/annotations/share-annotations.svelte.ts";
+import type { RoomSession } from "../rooms/room-session.svelte.ts";
+import HeldControl from "../rooms/surfaces/control/held-control.svelte";
+import { enabledSurfaces, findSurface, SURFACES } from "../rooms/surfaces/registry.ts";
 
 interface Props {
 	live: RoomSession;

@@ -1,6 +1,6 @@
 import { person } from "../../stores/account/me.svelte.ts";
 import { myRooms } from "../../stores/account/my-rooms.svelte.ts";
-import { practiceStopOf } from "../practice/practice-stop.ts";
+import { practiceStopOf } from "./practice-stop.ts";
 
 /** Whether the server would accept the user's practice. After a host's link, it must be shared with that host's room. */
 export function userMayPractise(): boolean {

@@ -1,5 +1,5 @@
 <script lang="ts">
-import { outbox } from "./outbox/outbox.svelte.ts";
+import { outbox } from "../outbox/outbox.svelte.ts";
 
 /** Warns that signing out deletes the practice that the server does not have yet. */
 const count = $derived(outbox.unsent.length);

@@ -1,11 +1,11 @@
 <script lang="ts">
-import { accountApi } from "../../../api/account-api.ts";
-import { Attempt } from "../../../api/attempt.svelte.ts";
-import { sharingNow } from "../../../stores/sharing-now.svelte.ts";
-import Problem from "../../../ui/problem.svelte";
-import AdminAccessNote from "../../privacy/admin-access-note.svelte";
-import WithdrawData from "../../privacy/withdraw-data.svelte";
-import { roomApi } from "../room-api.ts";
+import { accountApi } from "../../api/account-api.ts";
+import { Attempt } from "../../api/attempt.svelte.ts";
+import { roomApi } from "../../api/room-api.ts";
+import { sharingNow } from "../../stores/sharing-now.svelte.ts";
+import Problem from "../../ui/problem.svelte";
+import AdminAccessNote from "../privacy/admin-access-note.svelte";
+import WithdrawData from "../privacy/withdraw-data.svelte";
 
 /** Lets a person pause or withdraw all their sensors in a room, also after the room was deleted or they were removed. */
 const { roomId }: { roomId: string } = $props();

@@ -1,5 +1,5 @@
-import { ApiError } from "../../../api/api-error.ts";
-import { rest } from "../../../api/rest-client.ts";
+import { ApiError } from "../../api/api-error.ts";
+import { rest } from "../../api/rest-client.ts";
 import type { OutboxContext } from "./practice-outbox.ts";
 
 /** Times after which a request is repeated, in ms. The largest practice needs minutes on a slow link. */

@@ -1,9 +1,9 @@
 import { backoffMs } from "@sensocto/protocol";
 import { untrack } from "svelte";
-import { deviceStorage } from "../../../api/browser-storage.ts";
-import { person } from "../../../stores/account/me.svelte.ts";
-import { randomId } from "../../../stores/random-id.ts";
-import { session } from "../../../stores/session.svelte.ts";
+import { deviceStorage } from "../../api/browser-storage.ts";
+import { person } from "../../stores/account/me.svelte.ts";
+import { randomId } from "../../stores/random-id.ts";
+import { session } from "../../stores/session.svelte.ts";
 import { IndexedStore } from "./indexed-store.ts";
 import { outboxApi } from "./outbox-api.ts";
 import { PracticeOutbox } from "./practice-outbox.ts";
