@@ -26,7 +26,7 @@ export class PlanConnection {
 		this.counting = counting;
 		this.#delivered = delivered;
 		this.#socket = connect({ port, host: "127.0.0.1", noDelay: true });
-		this.#socket.on("data", (chunk) => {
+		this.#socket.on("data", (chunk: Buffer) => {
 			this.#pending = this.#pending.length > 0 ? Buffer.concat([this.#pending, chunk]) : chunk;
 			if (this.#isCounting) this.#count();
 		});

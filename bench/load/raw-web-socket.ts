@@ -47,7 +47,7 @@ export class RawWebSocket {
 					"Upgrade: websocket\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n",
 			);
 		});
-		this.#socket.on("data", (chunk) => this.#receive(chunk));
+		this.#socket.on("data", (chunk: Buffer) => this.#receive(chunk));
 		this.#socket.on("error", (error) => this.#end(error.message));
 		this.#socket.on("close", () => this.#end("closed"));
 	}

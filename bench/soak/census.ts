@@ -67,9 +67,12 @@ function takeOnSignal(file: string): void {
 		observe(EventEmitter.prototype, name, (emitter: EventEmitter) => sources.add(emitter));
 	observe(AbortSignal.prototype, "addEventListener", (signal: AbortSignal) => sources.add(signal));
 	const listenersOf = (source: EventEmitter | AbortSignal): string[] =>
-		(source instanceof AbortSignal ? ["abort"] : EventEmitter.prototype.eventNames.call(source)).flatMap(
-			(event) => getEventListeners(source, event).map(() => `${source.constructor.name} ${String(event)}`),
-		);
+		(source instanceof AbortSignal
+			? getEventListeners(source, "abort").map(() => "abort")
+			: EventEmitter.prototype.eventNames
+					.call(source)
+					.flatMap((event) => getEventListeners(source, event).map(() => event))
+		).map((event) => `${source.constructor.name} ${String(event)}`);
 	process.on("SIGUSR2", () => {
 		gc!();
 		const pending = timers.alive().filter((timer) => !timer._destroyed);

@@ -29,7 +29,7 @@ export class PageConnection {
 				"Upgrade: websocket\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n",
 		);
 		for (const text of texts) this.#socket.write(clientFrame(text));
-		this.#socket.on("data", (chunk) => this.#read(chunk));
+		this.#socket.on("data", (chunk: Buffer) => this.#read(chunk));
 	}
 
 	#read(chunk: Buffer): void {

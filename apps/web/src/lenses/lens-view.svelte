@@ -38,7 +38,7 @@ const entries = $derived(lens === undefined ? found : (layout?.order(found) ?? f
 const sensors = $derived((byLens.get("") ?? []).flatMap(({ sensorId }) => directory.get(sensorId) ?? []));
 const members = $derived(colorsKey(sensors));
 const colors = $derived.by(() => {
-	members;
+	void members;
 	return untrack(() => sensorColors(sensors));
 });
 shareColors((sensorId) => colors.get(sensorId));

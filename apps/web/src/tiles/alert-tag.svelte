@@ -14,7 +14,7 @@ const { sensorId, attributeId }: Props = $props();
 
 const slow = $derived(Math.floor(pulse.tick / 4));
 const alert = $derived.by(() => {
-	slow;
+	void slow;
 	return alerts.held(sensorId, attributeId);
 });
 </script>

@@ -112,7 +112,7 @@ const transitMs = $derived((sensor?.window_ms ?? 0) + deliveryMs + TRANSIT_MS);
 // Updating the summary every two seconds is enough for screen readers.
 const slow = $derived(Math.floor(pulse.tick / 8));
 const summary = $derived.by(() => {
-	slow;
+	void slow;
 	return untrack(() => {
 		const now = factsNow();
 		return subject && now

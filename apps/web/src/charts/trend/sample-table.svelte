@@ -33,7 +33,7 @@ function cellText(field: number, value: number): string {
 
 const second = $derived(Math.floor(pulse.tick / 4));
 const rows = $derived.by(() => {
-	second;
+	void second;
 	const { fromMs, toMs } = range();
 	const found: { at: number; cells: string[] }[] = [];
 	for (const segment of track.segments().toReversed()) {
@@ -48,7 +48,7 @@ const rows = $derived.by(() => {
 	return found;
 });
 const total = $derived.by(() => {
-	second;
+	void second;
 	const { fromMs, toMs } = range();
 	return track
 		.segments()

@@ -29,7 +29,7 @@ const reader = $derived(measured && viewer.readers.get(measured.key));
 /** The statistics of a moving window are computed once per second. */
 const second = $derived(axis.isMoving ? Math.floor(pulse.tick / 4) : 0);
 const range = $derived.by(() => {
-	second;
+	void second;
 	return timeline.rangeOf(sensorId, selection ?? axis.span());
 });
 

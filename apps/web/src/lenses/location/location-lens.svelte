@@ -44,7 +44,7 @@ const keys = $derived(shown.map(keyOf).join("\n"));
 
 // Release streams only when the list of entry keys changes, not on every update of the entries.
 $effect(() => {
-	keys;
+	void keys;
 	untrack(() => {
 		const wanted = new Set(shown.map(keyOf));
 		for (const [key, track] of held) {
@@ -76,7 +76,7 @@ function trackOf(entry: LensEntry): AttributeTrack | undefined {
 const beat = $derived(Math.floor(pulse.tick / 2));
 const listed = $derived.by((): ListedTrack[] => {
 	// Recompute even while the view is frozen, because stored positions load asynchronously and may be replayed.
-	beat;
+	void beat;
 	const end = viewClock.end();
 	return shown.flatMap((entry) => untrack(() => read(entry, end)) ?? []);
 });

@@ -30,7 +30,7 @@ $effect.pre(() => {
 	facts = signal.facts;
 });
 const summary = $derived.by(() => {
-	slow;
+	void slow;
 	return subject && facts
 		? plotSummary(subject, facts, attributeLabel(subject.attribute), viewClock.windowMs, viewClock.end())
 		: "";

@@ -65,7 +65,7 @@ const hasFailed = $derived(hostId !== undefined && peopleConcerns.hasFailed);
 const followed = $derived(usage.isHost ? peopleConcerns.people : []);
 const paused = $derived(followed.filter(isPausedNow).map(({ name }) => name));
 const lines = $derived.by(() => {
-	slow;
+	void slow;
 	const nowMs = session.calendarNow();
 	const found = concerns(sensors, nowMs, session.delayMs);
 	return attentionItems(thresholds.all ?? [], found, (id) => directory.get(id), people).filter(

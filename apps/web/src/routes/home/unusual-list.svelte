@@ -13,7 +13,7 @@ const { sensors }: { sensors: readonly SensorSummary[] } = $props();
 const slow = $derived(Math.floor(pulse.tick / 8));
 /** Alerts that are still active come first. */
 const lines = $derived.by(() => {
-	slow;
+	void slow;
 	const now = session.serverNow();
 	const silent = concerns(sensors, now, session.delayMs).filter(({ kind }) => kind !== "battery");
 	return recentAlerts(alerts.all, now, new Set(silent.map(({ sensorId }) => sensorId)))

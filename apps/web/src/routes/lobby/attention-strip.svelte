@@ -11,7 +11,7 @@ const { sensors }: { sensors: readonly SensorSummary[] } = $props();
 
 const found = $derived.by(() => {
 	// Recompute only every two seconds.
-	slow;
+	void slow;
 	return concerns(
 		sensors.filter((sensor) => !isRecording(sensor)),
 		session.serverNow(),

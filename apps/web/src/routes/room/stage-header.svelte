@@ -40,7 +40,7 @@ let isOpen = $state(false);
 
 // The menu would cover the new phase that the host has just started from it.
 $effect(() => {
-	phaseStart;
+	void phaseStart;
 	if (live.mayChange) isOpen = false;
 });
 </script>

@@ -25,7 +25,7 @@ const { sensor, states }: Props = $props();
 
 const second = $derived(Math.floor(pulse.tick / 4));
 const now = $derived.by(() => {
-	second;
+	void second;
 	return session.serverNow();
 });
 const row = $derived(

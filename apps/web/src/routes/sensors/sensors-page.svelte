@@ -30,7 +30,7 @@ const query = $derived(readTableQuery(router.query));
 /** Update once per second. Faster changes would make the ages unreadable. */
 const second = $derived(Math.floor(pulse.tick / 4));
 const now = $derived.by(() => {
-	second;
+	void second;
 	return session.serverNow();
 });
 const connected = $derived(session.state === "open");

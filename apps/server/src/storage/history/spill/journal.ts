@@ -98,7 +98,7 @@ export class Journal {
 	async #write(file: JournalFile): Promise<void> {
 		const { claim, directory, files, logger, pacer } = this.#options;
 		// The other requests of the pause, or of this turn of the event loop, share the write.
-		await (pacer.paused ?? new Promise(setImmediate));
+		await (pacer.paused ?? new Promise((resolve) => setImmediate(resolve)));
 		const bytes = Buffer.concat(file.waiting.splice(0));
 		const { lastFlushId } = file;
 		try {

@@ -34,7 +34,7 @@ let border = $state<HTMLElement>();
 let ring = $state<HTMLElement>();
 
 $effect(() => {
-	signalsKey;
+	void signalsKey;
 	return untrack(() => {
 		const handles = Object.entries(signals).flatMap(([name, signal]) =>
 			signal

@@ -42,7 +42,7 @@ let hasHeart = $state(false);
 let hasBreath = $state(false);
 
 $effect(() => {
-	peopleKey;
+	void peopleKey;
 	const local = own === undefined ? [] : [own];
 	return untrack(() => {
 		const releases: (() => void)[] = [];

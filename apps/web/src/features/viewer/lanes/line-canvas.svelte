@@ -83,7 +83,7 @@ $effect(() => {
 });
 
 $effect(() => {
-	contents;
+	void contents;
 	viewer.backdrop;
 	if (canvas) untrack(draw);
 });

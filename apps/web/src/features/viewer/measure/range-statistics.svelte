@@ -46,7 +46,7 @@ const subject = $derived(
 );
 const second = $derived(Math.floor(pulse.tick / 4));
 const version = $derived.by(() => {
-	second;
+	void second;
 	return track.version();
 });
 const segments = $derived.by(() => {

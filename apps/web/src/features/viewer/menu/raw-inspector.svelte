@@ -12,7 +12,7 @@ const { buffer, type, label }: { buffer: StreamBuffer; type: AttributeType; labe
 
 const beat = $derived(viewClock.mode === "live" ? Math.floor(pulse.tick / 2) : -1);
 const rows = $derived.by(() => {
-	beat;
+	void beat;
 	const now = session.serverNow();
 	return rawSamples(buffer, type).map((sample) => ({
 		...sample,
