@@ -1,6 +1,6 @@
 # Build from the repository root: docker build -f deploy/Dockerfile -t sensocto .
 # The base image must use glibc, which the embedded PostgreSQL needs.
-FROM node:24-bookworm-slim AS build
+FROM node:26-bookworm-slim AS build
 WORKDIR /src
 COPY . .
 # The `prepare` script compiles the server and the web UI into dist.
@@ -8,7 +8,7 @@ RUN npm ci
 # Leaves only the server's dependencies, in their locked versions. The base image already has Node.
 RUN rm -rf node_modules && npm ci --omit=dev --workspaces=false && rm -rf node_modules/node-linux-* node_modules/.bin
 
-FROM node:24-bookworm-slim
+FROM node:26-bookworm-slim
 # WEB_CONCURRENCY needs nats-server. tini reaps the processes that a crashed database leaves behind.
 RUN apt-get update && apt-get install -y --no-install-recommends nats-server tini && rm -rf /var/lib/apt/lists/*
 WORKDIR /app

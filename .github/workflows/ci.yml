@@ -20,7 +20,7 @@ jobs:
     timeout-minutes: 55
     # .ci/run installs Debian packages as root. The tests create namespaces and mount small file systems.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init --privileged --shm-size 2g
     strategy:
       fail-fast: false
@@ -50,7 +50,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       # The runner stops the server at the end of the job.
       - name: Start the demo, and wait for its web UI and sensors
         shell: bash

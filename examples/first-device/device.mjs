@@ -1,4 +1,4 @@
-// Sends a heart rate to a Sensocto server. Requires Node 22 or newer, and no packages.
+// Sends a heart rate to a Sensocto server. Requires Node 26, and no packages.
 
 const URL = "ws://127.0.0.1:4000/socket/websocket";
 const TOKEN = ""; // If the server requires a token: npx sensocto token create my-device

@@ -6,9 +6,9 @@ import { runAs } from "./database/embedded/run-as.ts";
 
 /** The day on which each pinned version was published to npm. */
 const PUBLISHED: Readonly<Record<string, string>> = {
-	"Node 24.18.1": "2026-07-30",
-	"Node 24.23.0": "2026-12-01",
-	"Node 24.24.0": "2026-12-10",
+	"Node 26.10.0": "2026-09-23",
+	"Node 26.15.0": "2026-12-10",
+	"Node 26.15.1": "2026-12-18",
 	"PostgreSQL 18.7": "2026-11-19",
 };
 

@@ -28,7 +28,7 @@ export function connectSnippets(origin: string, mqtt?: ShareAddresses["mqtt"]): 
 		{
 			id: "javascript",
 			title: "JavaScript",
-			run: "Node 22 or newer, nothing to install",
+			run: "Node 26, nothing to install",
 			code: forComputer(javascript),
 		},
 		{ id: "python", title: "Python", run: "pip install websockets", code: forComputer(python) },

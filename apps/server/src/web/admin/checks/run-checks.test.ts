@@ -27,7 +27,7 @@ const certificate = (from: number, to: number) => ({
 	publicCertificate: { validFrom: now + from * DAY_MS, validTo: now + to * DAY_MS },
 });
 const exposure = { origin: "http://sensors.example", file: path.join(folder, "exposed.json") };
-const runtimes = (published: string) => ({ runtimes: () => [{ name: "Node 24.1.0", published }] });
+const runtimes = (published: string) => ({ runtimes: () => [{ name: "Node 26.1.0", published }] });
 const remote = (state: SyncState, forMs = 60_000) => ({ remoteRooms: [{ name: "Choir", state, forMs }] });
 
 async function check(env: Record<string, string>, observed: Partial<Observations> = {}) {

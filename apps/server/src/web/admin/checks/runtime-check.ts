@@ -12,6 +12,6 @@ export function checkRuntimes({ now, runtimes, storage }: Observations): Finding
 	const isServer = storage !== undefined;
 	return (isServer ? notice : warning)(
 		phrase`Bundled programs are more than four months old, and may lack security fixes: ${names}.`,
-		phrase`Upgrade Sensocto, or install Node 24 and PostgreSQL 18 as system packages. Then restart the server.`,
+		phrase`Upgrade Sensocto, or install Node 26 and PostgreSQL 18 as system packages. Then restart the server.`,
 	);
 }
