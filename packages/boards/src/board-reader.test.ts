@@ -321,7 +321,7 @@ describe("bad input", () => {
 		expect(many.reader.signals).toHaveLength(BOARD_LIMITS.signals);
 	});
 
-	it("returns printable text and ascending times for any bytes, however they are divided", () => {
+	it("returns printable text and ascending times for any bytes, however they are divided", async () => {
 		const piece = fc.oneof(
 			fc
 				.constantFrom(
@@ -361,6 +361,6 @@ describe("bad input", () => {
 					expect(Math.min(...stepsOf(whole.timesOf(field)))).toBeGreaterThan(0);
 			},
 		);
-		fc.assert(property, { numRuns: Number(process.env.PROPERTY_RUNS ?? 200) });
+		await fc.assert(property, { numRuns: Number(process.env.PROPERTY_RUNS ?? 200) });
 	});
 });

@@ -121,7 +121,7 @@ function readLive(reader: BoardReader, rounds: string[][], lineEnd: string, size
 	);
 }
 
-it("returns each printed value in its own signal, for any layout and any division of the bytes", () => {
+it("returns each printed value in its own signal, for any layout and any division of the bytes", async () => {
 	const sizes = fc.array(fc.integer({ min: 1, max: 70 }), { minLength: 1, maxLength: 5 });
 	const property = fc.property(output, sizes, ({ expected, extra, lineEnd, rounds }, chunks) => {
 		const reader = new BoardReader();
@@ -133,11 +133,11 @@ it("returns each printed value in its own signal, for any layout and any divisio
 		later.useRecipe(reader.recipe);
 		expect(readLive(later, rounds, lineEnd, [4_096])).toEqual(signals);
 	});
-	fc.assert(property, RUNS);
+	await fc.assert(property, RUNS);
 });
 
 it("imports a saved log as the signals that its lines give live", async () => {
-	const property = fc.asyncProperty(output, async ({ lineEnd, rounds }) => {
+	const property = fc.property(output, async ({ lineEnd, rounds }) => {
 		const stamped = rounds.flatMap((lines, round) =>
 			lines.map((line) => `10:00:0${round}.250 -> ${line}${lineEnd}`),
 		);

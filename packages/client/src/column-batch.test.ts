@@ -98,7 +98,7 @@ describe("columnBatch", () => {
 		});
 	});
 
-	it("includes every sample once, in order per attribute, in a format that the server accepts", () => {
+	it("includes every sample once, in order per attribute, in a format that the server accepts", async () => {
 		const payload = fc.oneof(
 			{ weight: 8, arbitrary: fc.oneof(fc.integer(), fc.double({ noNaN: true, noDefaultInfinity: true })) },
 			fc.constantFrom(Number.NaN, null, "a", true),
@@ -113,7 +113,7 @@ describe("columnBatch", () => {
 			{ weight: 9, arbitrary: sample },
 			fc.tuple(sample, event).map(([one, name]) => (name === undefined ? one : { ...one, event: name })),
 		);
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.array(measurement, { maxLength: 12 }), (batch) => {
 				const parts = columnBatch(batch);
 				if (parts === undefined) return;

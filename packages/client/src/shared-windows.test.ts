@@ -82,7 +82,7 @@ describe("SharedWindows", () => {
 	it("runs each callback once, after 75% to 100% of its window", async () => {
 		const step = fc.record({ waitMs: fc.nat(3_000), windowMs: fc.integer({ min: 1, max: 10_000 }) });
 		await fc.assert(
-			fc.asyncProperty(fc.array(step, { maxLength: 40 }), async (steps) => {
+			fc.property(fc.array(step, { maxLength: 40 }), async (steps) => {
 				const { clock, windows } = setUp();
 				const calls = steps.map(() => 0);
 				for (const [index, { waitMs, windowMs }] of steps.entries()) {

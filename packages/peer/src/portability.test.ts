@@ -15,9 +15,9 @@ it("uses Node's APIs only in the module that browsers replace", () => {
 	expect(files.filter(usesNode)).toEqual([path.join("ed25519", "native.ts")]);
 });
 
-it("signs and verifies in browsers as in Node", () => {
+it("signs and verifies in browsers as in Node", async () => {
 	const keys = fc.uint8Array({ minLength: 32, maxLength: 32 }).map((key) => Buffer.from(key).toString("hex"));
-	fc.assert(
+	await fc.assert(
 		fc.property(keys, anyText, (secretKey, text) => {
 			const id = native.nodeIdOf(secretKey);
 			const signature = native.signAs({ id, secretKey }, text);
@@ -31,8 +31,8 @@ it("signs and verifies in browsers as in Node", () => {
 	);
 });
 
-it("encodes and decodes JSON as Node's base64url does", () => {
-	fc.assert(
+it("encodes and decodes JSON as Node's base64url does", async () => {
+	await fc.assert(
 		fc.property(anyText, (name) => {
 			const bytes = Buffer.from(JSON.stringify({ name }));
 			expect(encodeJson({ name })).toBe(bytes.toString("base64url"));

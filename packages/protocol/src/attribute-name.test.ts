@@ -41,8 +41,8 @@ describe("readAttributeName", () => {
 		for (const value of [7, null, undefined, "", " \n", {}]) expect(readAttributeName(value)).toBeUndefined();
 	});
 
-	it("derives a valid, stable id from any string", () => {
-		fc.assert(
+	it("derives a valid, stable id from any string", async () => {
+		await fc.assert(
 			fc.property(fc.string({ unit: "binary", minLength: 1, maxLength: 300 }), (text) => {
 				const read = readAttributeName(text);
 				if (read === undefined) return;

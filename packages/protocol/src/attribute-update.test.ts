@@ -68,8 +68,8 @@ describe("readAttributeUpdate", () => {
 		{ requiredKeys: ["action"] },
 	);
 
-	it("agrees with the schema", () => {
-		fc.assert(
+	it("agrees with the schema", async () => {
+		await fc.assert(
 			fc.property(fc.oneof({ weight: 5, arbitrary: update }, fc.jsonValue()), (value) => {
 				const guarded = readAttributeUpdate(value);
 				const parsed = attributeUpdateSchema.safeParse(value);

@@ -96,8 +96,8 @@ describe("readBackpressureConfig", () => {
 		expect(readBackpressureConfig(without)).toEqual(without);
 	});
 
-	it("agrees with the schema", () => {
-		fc.assert(
+	it("agrees with the schema", async () => {
+		await fc.assert(
 			fc.property(fc.oneof(config, fc.jsonValue()), (value) => {
 				expect(readBackpressureConfig(value) !== undefined).toBe(
 					backpressureConfigSchema.safeParse(value).success,

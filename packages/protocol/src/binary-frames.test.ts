@@ -41,8 +41,8 @@ describe("decodeBinaryFrame rejects", () => {
 		expect(code(() => decodeBinaryFrame(Uint8Array.from(bytes)))).toBe("malformed_frame");
 	});
 
-	it("garbage with malformed_frame or accepts it, and never throws another error", () => {
-		fc.assert(
+	it("garbage with malformed_frame or accepts it, and never throws another error", async () => {
+		await fc.assert(
 			fc.property(fc.uint8Array({ maxLength: 40 }), fc.constantFrom("client", "server"), (bytes, from) => {
 				expect(["none", "malformed_frame"]).toContain(code(() => decodeBinaryFrame(bytes, from)));
 			}),
@@ -74,8 +74,8 @@ describe("binary frames", () => {
 		expect(decodeBinaryFrame(encodeBinaryBroadcast(message), "server").topic).toBe("\ufefft");
 	});
 
-	it("round-trip through encoding and decoding", () => {
-		fc.assert(
+	it("round-trip through encoding and decoding", async () => {
+		await fc.assert(
 			fc.property(parts, (m) => {
 				expect(decodeBinaryFrame(encodeBinaryClientPush(m))).toEqual({ kind: "push", ...m });
 				expect(decodeBinaryFrame(encodeBinaryPush(m), "server")).toEqual({ kind: "push", ...m, ref: null });

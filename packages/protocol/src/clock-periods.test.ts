@@ -27,9 +27,9 @@ const periods = fc
 	});
 
 describe("ClockMap", () => {
-	it("finds each sample in exactly the ranges that contain its server time", () => {
+	it("finds each sample in exactly the ranges that contain its server time", async () => {
 		const time = fc.integer({ min: -600, max: 2_400 });
-		fc.assert(
+		await fc.assert(
 			fc.property(periods, time, time, time, (list, deviceMs, a, b) => {
 				const map = new ClockMap(list, 0);
 				const range = { from: Math.min(a, b), to: Math.max(a, b) };
@@ -90,9 +90,9 @@ describe("recordedPeriods", () => {
 });
 
 describe("periodsWithin", () => {
-	it("keeps the offsets within the ranges, and all periods for a reader of all times", () => {
+	it("keeps the offsets within the ranges, and all periods for a reader of all times", async () => {
 		const time = fc.integer({ min: 0, max: 2_000 });
-		fc.assert(
+		await fc.assert(
 			fc.property(periods, fc.uniqueArray(time, { minLength: 4, maxLength: 4 }), (drafts, times) => {
 				// The scale makes the periods longer than the margin before a range.
 				const list = drafts.map((period) => ({ ...period, from: 100 * period.from }));

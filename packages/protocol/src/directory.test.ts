@@ -49,8 +49,8 @@ function oneValueATime(before: SensorSummary, now: SensorSummary): SensorSummary
 }
 
 describe("directory changes", () => {
-	it("transform any summary into any other, after JSON serialisation", () => {
-		fc.assert(
+	it("transform any summary into any other, after JSON serialisation", async () => {
+		await fc.assert(
 			fc.property(summary, summary, (before, next) => {
 				const now = oneValueATime(before, next);
 				const change = sensorChange(before, now);
@@ -61,9 +61,9 @@ describe("directory changes", () => {
 		);
 	});
 
-	it("omit insignificant differences", () => {
-		const [before] = fc.sample(summary, { numRuns: 1, seed: 1 });
-		const [one] = fc.sample(attribute("ecg"), { numRuns: 1, seed: 1 });
+	it("omit insignificant differences", async () => {
+		const [before] = await fc.sample(summary, { numRuns: 1, seed: 1 });
+		const [one] = await fc.sample(attribute("ecg"), { numRuns: 1, seed: 1 });
 		const state = { ...before!, attributes: [{ ...one!, rate_hz: 100, interval_ms: 10 }] };
 		const next = { ...state, attributes: [{ ...state.attributes[0]!, rate_hz: 109, interval_ms: 10.5 }] };
 		expect(sensorChange(state, next)).toBeUndefined();
@@ -77,8 +77,8 @@ describe("directory changes", () => {
 		expect(sensorChange(steady!, set)).toEqual({ sensor_id: "s:1", clock_offset_ms: 25 });
 	});
 
-	it("report the send rate separately", () => {
-		fc.assert(
+	it("report the send rate separately", async () => {
+		await fc.assert(
 			fc.property(summary, summary, (before, now) => {
 				const change = paceChange(before, now);
 				const { attention_level, paused, window_ms } = now;

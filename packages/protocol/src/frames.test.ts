@@ -44,9 +44,9 @@ describe("decodeFrame rejects", () => {
 		expect(error.closeCode).toBe(1007);
 	});
 
-	it("any other invalid text with the same error", () => {
+	it("any other invalid text with the same error", async () => {
 		const text = fc.oneof(fc.string(), fc.json());
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.constantFrom(1 as const, 2 as const), text, (version, frame) => {
 				try {
 					decodeFrame(version, frame);
@@ -82,8 +82,8 @@ describe("decodeFrame", () => {
 		expect(decodeFrame(1, text).joinRef).toBe("9");
 	});
 
-	it("reads what JSON.parse reads", () => {
-		fc.assert(
+	it("reads what JSON.parse reads", async () => {
+		await fc.assert(
 			fc.property(message, (m) => {
 				const v1 = JSON.stringify({
 					payload: m.payload,
@@ -102,8 +102,8 @@ describe("decodeFrame", () => {
 });
 
 describe("encodeFrame", () => {
-	it("round-trips through decodeFrame, except that V1 never carries the join reference", () => {
-		fc.assert(
+	it("round-trips through decodeFrame, except that V1 never carries the join reference", async () => {
+		await fc.assert(
 			fc.property(message, (m) => {
 				expect(decodeFrame(2, encodeFrame(2, m))).toEqual(m);
 				const v1 = encodeFrame(1, m);

@@ -47,8 +47,8 @@ describe("readText", () => {
 });
 
 describe("utf8Length", () => {
-	it("matches the length of the encoded bytes", () => {
-		fc.assert(
+	it("matches the length of the encoded bytes", async () => {
+		await fc.assert(
 			fc.property(fc.string({ unit: "binary" }), (text) => {
 				expect(utf8Length(text)).toBe(new TextEncoder().encode(text).length);
 			}),

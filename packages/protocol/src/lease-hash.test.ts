@@ -23,8 +23,8 @@ describe("hashLease", () => {
 		expect(hashLease({ sensor_id: "AA:BB", attribute_id: "*", kind: "pin" })).toBe(plain("AA:BB\0*\0pin"));
 	});
 
-	it("encodes any id as UTF-8", () => {
-		fc.assert(
+	it("encodes any id as UTF-8", async () => {
+		await fc.assert(
 			fc.property(fc.string({ unit: "binary" }), (id) => {
 				const hash = hashLease({ sensor_id: id, attribute_id: "hr", kind: "focus" });
 				expect(hash).toBe(plain(`${id}\0hr\0focus`));

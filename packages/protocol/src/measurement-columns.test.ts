@@ -214,8 +214,8 @@ describe("readMeasurementColumns", () => {
 		fc.jsonValue(),
 	);
 
-	it("agrees with the schema on validity and parsed values", () => {
-		fc.assert(
+	it("agrees with the schema on validity and parsed values", async () => {
+		await fc.assert(
 			fc.property(anything, (candidate) => {
 				const guarded = readMeasurementColumns(candidate);
 				const parsed = measurementColumnsSchema.safeParse(candidate);

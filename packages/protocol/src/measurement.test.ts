@@ -81,8 +81,8 @@ describe("readMeasurement", () => {
 		expect(readMeasurement({ ...good, event: 7 })).toEqual(good);
 	});
 
-	it("agrees with the schema on validity and parsed values", () => {
-		fc.assert(
+	it("agrees with the schema on validity and parsed values", async () => {
+		await fc.assert(
 			fc.property(anything, (value) => {
 				const guarded = readMeasurement(value);
 				const parsed = measurementSchema.safeParse(value);
@@ -127,8 +127,8 @@ describe("readBatch", () => {
 		expect(readBatch([])).toEqual({ ok: [] });
 	});
 
-	it("agrees with the schema", () => {
-		fc.assert(
+	it("agrees with the schema", async () => {
+		await fc.assert(
 			fc.property(
 				fc.array(fc.oneof({ weight: 5, arbitrary: mostlyGood }, anything), { maxLength: 5 }),
 				(batch) => {

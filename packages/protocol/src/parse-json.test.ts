@@ -20,8 +20,8 @@ describe("parseJson", () => {
 			expect(() => parseJson(text)).toThrow(SyntaxError);
 	});
 
-	it("agrees with JSON.parse on all JSON, and puts null where a number was replaced", () => {
-		fc.assert(
+	it("agrees with JSON.parse on all JSON, and puts null where a number was replaced", async () => {
+		await fc.assert(
 			fc.property(fc.jsonValue(), fc.constantFrom("NaN", "-Infinity", "nan"), (value, word) => {
 				const text = JSON.stringify(value);
 				expect(parseJson(text)).toEqual(JSON.parse(text));

@@ -2,8 +2,8 @@ import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { partitionPoint } from "./partition-point.ts";
 
-it("finds the first index that fails, and tests none outside the range", () => {
-	fc.assert(
+it("finds the first index that fails, and tests none outside the range", async () => {
+	await fc.assert(
 		fc.property(fc.nat(20), fc.nat(20), fc.nat(20), (start, passing, failing) => {
 			const end = start + passing + failing;
 			const passes = (index) => {

@@ -148,9 +148,9 @@ describe("readSensorJoin", () => {
 		{ requiredKeys: [] },
 	);
 
-	it("agrees with the schema on validity and parsed values", () => {
+	it("agrees with the schema on validity and parsed values", async () => {
 		const schema = sensorJoinSchema("12");
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.oneof({ weight: 5, arbitrary: params }, fc.jsonValue()), (value) => {
 				const guarded = readSensorJoin("12", value);
 				const parsed = schema.safeParse(value);

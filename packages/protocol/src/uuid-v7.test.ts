@@ -3,8 +3,8 @@ import { describe, expect, it } from "vitest";
 import { uuidV7 } from "./uuid-v7.ts";
 
 describe("uuidV7", () => {
-	it("carries version, variant and time for any moment", () => {
-		fc.assert(
+	it("carries version, variant and time for any moment", async () => {
+		await fc.assert(
 			fc.property(fc.integer({ min: 0, max: 2 ** 48 - 1 }), fc.uuid({ version: 4 }), (ms, noise) => {
 				const id = uuidV7(ms, () => noise);
 				expect(id).toMatch(/^[\da-f]{8}-[\da-f]{4}-7[\da-f]{3}-[89ab][\da-f]{3}-[\da-f]{12}$/);

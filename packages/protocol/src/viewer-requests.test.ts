@@ -160,8 +160,8 @@ describe("viewer guards agree with their schemas", () => {
 			}),
 		],
 	];
-	it.each(cases)("%s", (_, read, schema, payloads) => {
-		fc.assert(
+	it.each(cases)("%s", async (_, read, schema, payloads) => {
+		await fc.assert(
 			fc.property(payloads, (payload) => {
 				const guarded = read(payload);
 				const parsed = schema.safeParse(payload);

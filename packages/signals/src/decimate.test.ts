@@ -56,8 +56,8 @@ describe("minMaxDecimate", () => {
 		expect([...t, ...v]).toEqual([1, 2, Number.NaN, 5]);
 	});
 
-	it("returns a subsequence of the input within the limit per bucket", () => {
-		fc.assert(
+	it("returns a subsequence of the input within the limit per bucket", async () => {
+		await fc.assert(
 			fc.property(samples, fc.integer({ min: 1, max: 40 }), (list, count) => {
 				const whole = axes(list);
 				const decimated = minMaxDecimate(whole.t, whole.v, count);
@@ -67,8 +67,8 @@ describe("minMaxDecimate", () => {
 		);
 	});
 
-	it("keeps the minimum and maximum of every bucket", () => {
-		fc.assert(
+	it("keeps the minimum and maximum of every bucket", async () => {
+		await fc.assert(
 			fc.property(samples, fc.integer({ min: 1, max: 40 }), (list, count) => {
 				const { t, v } = axes(list);
 				const decimated = minMaxDecimate(t, v, count);

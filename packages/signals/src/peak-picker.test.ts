@@ -23,8 +23,8 @@ describe("PeakPicker", () => {
 		expect(peaks([0, 9, 0, 5, 0, 0, 0, 0, 0], 4)).toEqual([1]);
 	});
 
-	it("reports local maxima that are at least the guard time apart", () => {
-		fc.assert(
+	it("reports local maxima that are at least the guard time apart", async () => {
+		await fc.assert(
 			fc.property(
 				fc.array(fc.integer({ min: 0, max: 20 }), { maxLength: 200 }),
 				fc.integer({ min: 1, max: 15 }),

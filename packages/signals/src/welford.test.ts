@@ -27,8 +27,8 @@ describe("Welford", () => {
 		expect(filled([4, 6]).zScore(5 + Math.SQRT2)).toBeCloseTo(1, 12);
 	});
 
-	it("matches a two-pass computation, also with a large offset", () => {
-		fc.assert(
+	it("matches a two-pass computation, also with a large offset", async () => {
+		await fc.assert(
 			fc.property(
 				fc.array(fc.double({ min: -1e3, max: 1e3, noNaN: true }), { minLength: 2, maxLength: 200 }),
 				fc.constantFrom(0, 1e6),

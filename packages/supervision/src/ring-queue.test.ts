@@ -7,13 +7,13 @@ describe("RingQueue", () => {
 		expect(new RingQueue<number>().shift()).toBeUndefined();
 	});
 
-	it("behaves like an array for any sequence of pushes, shifts and clears", () => {
+	it("behaves like an array for any sequence of pushes, shifts and clears", async () => {
 		const operation = fc.oneof(
 			{ weight: 30, arbitrary: fc.record({ push: fc.integer({ min: 1, max: 40 }) }) },
 			{ weight: 30, arbitrary: fc.record({ shift: fc.integer({ min: 1, max: 40 }) }) },
 			{ weight: 1, arbitrary: fc.constant("clear" as const) },
 		);
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.array(operation, { maxLength: 200 }), (operations) => {
 				const queue = new RingQueue<number>();
 				let model: number[] = [];

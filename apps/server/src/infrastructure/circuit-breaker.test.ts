@@ -177,7 +177,7 @@ describe("CircuitBreaker", () => {
 			}),
 		);
 		await fc.assert(
-			fc.asyncProperty(
+			fc.property(
 				fc.array(step, { maxLength: 80 }),
 				fc.double({ min: 0, max: 1, noNaN: true }),
 				async (steps, number) => {

@@ -54,8 +54,8 @@ it("gives a new member none of a device's buffer from before they joined", () =>
 	expect(liveStart(user("ann"), resource, 0)).toBe(50);
 });
 
-it("covers exactly the samples that a live viewer gets as the newest, or may read", () => {
-	fc.assert(
+it("covers exactly the samples that a live viewer gets as the newest, or may read", async () => {
+	await fc.assert(
 		fc.property(sensors, callers, fc.integer({ min: -5, max: 5 }), (resource, who, offsetMs) => {
 			const readable = readableRanges(who, resource, offsetMs);
 			const isSeen = (time: number) => seesLatest(who, resource, time, offsetMs) || isIn(readable, time);

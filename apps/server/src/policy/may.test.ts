@@ -122,9 +122,9 @@ describe("rooms", () => {
 		expect(actions.filter((action) => may(user("ann"), action, there)).join(", ")).toBe(expected);
 	});
 
-	it("does not let anyone remove the owner, themselves, or a member of equal or higher role", () => {
+	it("does not let anyone remove the owner, themselves, or a member of equal or higher role", async () => {
 		const role = fc.constantFrom(...ROLES);
-		fc.assert(
+		await fc.assert(
 			fc.property(role, role, (mine, theirs) => {
 				const there = room(true, { ann: mine, bob: theirs });
 				const [rank, other] = [ROLES.indexOf(mine), ROLES.indexOf(theirs)];

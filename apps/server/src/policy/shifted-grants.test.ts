@@ -13,8 +13,8 @@ const shifts = fc.array(fc.tuple(range, fc.integer({ min: -40, max: 40 })));
 const covers = (grant: Grant, at: number) =>
 	coveredBy(grant, 0).some(({ from, to }) => from <= at && at <= to);
 
-it("covers the same samples after any sequence of shifts", () => {
-	fc.assert(
+it("covers the same samples after any sequence of shifts", async () => {
+	await fc.assert(
 		fc.property(grants, shifts, (first, steps) => {
 			let grant = first;
 			let samples = Array.from({ length: 80 }, (_, at) => ({ at, isShared: covers(first, at) }));
@@ -30,8 +30,8 @@ it("covers the same samples after any sequence of shifts", () => {
 	);
 });
 
-it("is restored by the opposite shift", () => {
-	fc.assert(
+it("is restored by the opposite shift", async () => {
+	await fc.assert(
 		fc.property(grants, range, time, (grant, { from, to }, by) => {
 			const shifted = followShift(grant, { from, to }, by, 0);
 			expect(followShift(shifted, { from: from + by, to: to + by }, -by, 0)).toEqual(grant);

@@ -125,7 +125,7 @@ describe("data that a caller may not see", () => {
 		for (const operation of operations) {
 			const { method, path, requestBody } = operation;
 			const schema = requestBody?.content?.["application/json"]?.schema;
-			const body = schema && fc.sample(valid(schema), { seed: 1, numRuns: 1 })[0];
+			const body = schema && (await fc.sample(valid(schema), { seed: 1, numRuns: 1 }))[0];
 			const fill = (of: 1 | 2, inOwnRoom: boolean) =>
 				path.replace(/\{\w+\}/g, (_name, at: number) => {
 					const place = path.slice(0, at);

@@ -129,7 +129,7 @@ async function trouble(
 	samples: fc.Arbitrary<Request>,
 	judge: Judge,
 ): Promise<string[]> {
-	const waiting = fc.sample(samples, { seed, numRuns: REQUESTS });
+	const waiting = await fc.sample(samples, { seed, numRuns: REQUESTS });
 	const found = new Set<string>();
 	const lane = async (): Promise<void> => {
 		for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {

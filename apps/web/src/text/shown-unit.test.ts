@@ -47,10 +47,10 @@ it("shows a value in its customary unit", () => {
 	expect(shown(10, "m/s", "km/h")).toBe("22.37 mph");
 });
 
-it("round-trips an entered value exactly", () => {
+it("round-trips an entered value exactly", async () => {
 	setReader(AMERICAN);
 	const typed = fc.integer({ min: -99_999_999, max: 99_999_999 }).map((thousandths) => thousandths / 1_000);
-	fc.assert(
+	await fc.assert(
 		fc.property(typed, fc.constantFrom("°C", "kg", "m", "km", "km/h", "m/s", "hPa"), (value, unit) => {
 			const found = shownUnit(unit);
 			expect(asTyped(found, fromTyped(found, value))).toBe(value);

@@ -49,8 +49,8 @@ describe("gridSlots", () => {
 		expect(slots("ooo-").height).toBe(190 + 48);
 	});
 
-	it("never lets tiles overlap or leave the grid", () => {
-		fc.assert(
+	it("never lets tiles overlap or leave the grid", async () => {
+		await fc.assert(
 			fc.property(fc.array(fc.boolean(), { maxLength: 60 }), fc.nat(2_000), (collapsed, width) => {
 				const { columns, height, slots: all } = gridSlots(collapsed, { ...MEASURES, width });
 				const lowest = new Array<number>(columns).fill(Number.NEGATIVE_INFINITY);

@@ -78,7 +78,7 @@ async function run(world: DurableWorld, one: Step): Promise<void> {
 describe("DurableStream with random network failures", () => {
 	it("stores every sample exactly once, in order per attribute", async () => {
 		await fc.assert(
-			fc.asyncProperty(
+			fc.property(
 				fc.array(step, { minLength: 5, maxLength: 60 }),
 				fc.boolean(),
 				fc.boolean(),
@@ -102,7 +102,7 @@ describe("DurableStream with random network failures", () => {
 	it("stores every saved sample exactly once across any number of device restarts", async () => {
 		const crash = fc.record({ kind: fc.constant("restart" as const) });
 		await fc.assert(
-			fc.asyncProperty(
+			fc.property(
 				fc.array(fc.oneof({ weight: 9, arbitrary: step }, { weight: 1, arbitrary: crash }), {
 					minLength: 10,
 					maxLength: 80,

@@ -4,13 +4,13 @@ import { Fifo } from "./fifo.ts";
 import { SampleBacklog } from "./sample-backlog.ts";
 
 describe("SampleBacklog", () => {
-	it("returns each sample once, in order per attribute, and tracks its size", () => {
+	it("returns each sample once, in order per attribute, and tracks its size", async () => {
 		const operation = fc.oneof(
 			fc.constantFrom("a", "b", "c"),
 			fc.record({ count: fc.integer({ min: 1, max: 9 }), bytes: fc.integer({ min: 1, max: 900 }) }),
 			fc.constant("sacrifice" as const),
 		);
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.array(operation, { maxLength: 80 }), (operations) => {
 				const backlog = new SampleBacklog((id) => id === "a");
 				const model = new Map<string, number[]>();
@@ -44,9 +44,9 @@ describe("SampleBacklog", () => {
 });
 
 describe("SampleBacklog: events", () => {
-	it("returns only events and the earlier samples of their attributes", () => {
+	it("returns only events and the earlier samples of their attributes", async () => {
 		const recorded = fc.record({ id: fc.constantFrom("a", "b", "alarm"), isEvent: fc.boolean() });
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.array(recorded, { maxLength: 60 }), fc.integer({ min: 1, max: 9 }), (samples, count) => {
 				const backlog = new SampleBacklog(() => false);
 				samples.forEach(({ id, isEvent }, k) => {

@@ -207,7 +207,7 @@ it.each(EXPORT_FORMATS.filter((format) => format !== "parquet"))(
 	async (format) => {
 		const { extension, write } = WRITERS[format];
 		await fc.assert(
-			fc.asyncProperty(CONTENTS[format], async (stored) => {
+			fc.property(CONTENTS[format], async (stored) => {
 				const content = { signals: stored.map(exported), notes: [], keepsDetails: true, nowMs: NOW };
 				const chunks = await Array.fromAsync(write(content), (chunk) => Buffer.from(chunk));
 				const { signals } = await readAll([fileOf(`export.${extension}`, Buffer.concat(chunks))]);

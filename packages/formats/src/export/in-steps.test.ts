@@ -20,7 +20,7 @@ it("weights the values of an irregular signal by how long they held, for any pag
 		.map((all) => all.map(([ms, v], at) => [10 * at - 50 + (at % 2) * (10 - Math.min(ms, 3) - 1), v]));
 	const small = (max) => fc.integer({ min: 1, max });
 	await fc.assert(
-		fc.asyncProperty(
+		fc.property(
 			samples,
 			small(40),
 			fc.integer({ min: 19, max: 60 }),

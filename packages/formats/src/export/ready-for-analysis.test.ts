@@ -68,7 +68,7 @@ describe("an amplifier whose crystal is off", () => {
 
 	it("has its nominal rate, with each marker on its sample", async () => {
 		await fc.assert(
-			fc.asyncProperty(recordings, async ({ count, isDeclared, marked, nominalHz, pauseMs, ppm }) => {
+			fc.property(recordings, async ({ count, isDeclared, marked, nominalHz, pauseMs, ppm }) => {
 				const trueHz = nominalHz * (1 + ppm / 1e6);
 				const times = range(count).map((k) => START + (1_000 * k) / trueHz + (k > count / 2 ? pauseMs : 0));
 				// An import stores the measured rate of a table.

@@ -103,7 +103,7 @@ const KINDS: readonly (readonly [type: string, value: fc.Arbitrary<unknown>, str
 describe.each(["csv", "csv-long", "ndjson"] as const)("%s round-trips times and values exactly", (format) => {
 	it.each(KINDS)("%s", async (type, value, stride) => {
 		await fc.assert(
-			fc.asyncProperty(
+			fc.property(
 				fc.uniqueArray(fc.integer({ min: 1, max: 10_000_000 }), { minLength: 1, maxLength: 8 }),
 				fc.array(value, { minLength: 8 * stride, maxLength: 8 * stride }),
 				async (steps, all) => {
@@ -180,7 +180,7 @@ it.each(["csv", "csv-long"] as const)(
 	async (format) => {
 		const texts = fc.string({ unit: fc.constantFrom(...",;\t\n \"'=+@x"), minLength: 1 });
 		await fc.assert(
-			fc.asyncProperty(texts, async (text) => {
+			fc.property(texts, async (text) => {
 				const signals = [signalOf("structured", [text], { sensorName: text, source: text })];
 				const notes = [{ atMs: START, untilMs: null, text, author: text }];
 				const file = (await write(format, signals, notes)).toString();
@@ -243,7 +243,7 @@ describe("edf", () => {
 
 	it("round-trips values on a decimal grid exactly, including gaps and annotations", async () => {
 		await fc.assert(
-			fc.asyncProperty(
+			fc.property(
 				fc.constantFrom(0, 1, 2, 3),
 				fc.array(fc.option(fc.integer({ min: -30_000, max: 30_000 }), { nil: undefined }), {
 					minLength: 1,

@@ -93,7 +93,7 @@ async function expectPlainRows(signal: ExportedSignal & { all: SamplePage }): Pr
 }
 
 it("writes the same rows from copies and templates as from strings", async () => {
-	await fc.assert(fc.asyncProperty(signals, expectPlainRows));
+	await fc.assert(fc.property(signals, expectPlainRows));
 });
 
 it("continues the rows of a second in the next chunk", async () => {

@@ -563,7 +563,7 @@ it.each(CASES)("either reads or rejects a damaged copy of %s", async (_, files, 
 		return content.map((each) => ({ ...files, [name]: each }));
 	});
 	await fc.assert(
-		fc.asyncProperty(damaged, async (each) => {
+		fc.property(damaged, async (each) => {
 			await read(each, options).catch((error) => {
 				if (error.code !== "unreadable_file") throw error;
 			});

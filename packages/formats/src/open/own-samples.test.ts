@@ -173,7 +173,7 @@ it.each(SAMPLES)("either reads corrupt or truncated %s or rejects it as unreadab
 		fc.tuple(place, sign).map(([at, byte]) => whole.with(at, byte)),
 	);
 	await fc.assert(
-		fc.asyncProperty(damaged, async (each) => {
+		fc.property(damaged, async (each) => {
 			await read({ ...files, [name]: each }).catch((error) =>
 				expect(error).toHaveProperty("code", "unreadable_file"),
 			);

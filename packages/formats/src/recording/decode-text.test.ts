@@ -45,7 +45,7 @@ describe.each(ENCODINGS)("%s", (_, encode) => {
 	it("is decoded wherever the chunks end after the first line, and however late the first umlaut is", async () => {
 		const lengths = fc.oneof(fc.nat(20), fc.integer({ min: SAMPLE_BYTES - 40, max: SAMPLE_BYTES }));
 		await fc.assert(
-			fc.asyncProperty(
+			fc.property(
 				lengths,
 				fc.constantFrom(...TEXTS),
 				fc.uniqueArray(fc.nat(60)),

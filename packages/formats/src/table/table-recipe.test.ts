@@ -173,7 +173,7 @@ describe("the rows and columns", () => {
 			"a: 1, b: 2\n".repeat(9),
 		);
 		await fc.assert(
-			fc.asyncProperty(texts, choices, async (text, chosen) => {
+			fc.property(texts, choices, async (text, chosen) => {
 				const { problem, signals } = await surveyFiles(
 					[fileOf("t.csv", text)],
 					{ recipe: { version: 1, ...chosen } },

@@ -106,7 +106,7 @@ describe("times", () => {
 		];
 		const steps = fc.uniqueArray(fc.oneof(fc.nat(90_000), fc.nat()), { minLength: 1 });
 		await fc.assert(
-			fc.asyncProperty(steps, fc.constantFrom(...notations), async (offsets, write) => {
+			fc.property(steps, fc.constantFrom(...notations), async (offsets, write) => {
 				const times = offsets.map((offset) => AT + offset);
 				expect(await timesOf("time", times.map(write))).toEqual(times);
 			}),
@@ -119,7 +119,7 @@ describe("numbers", () => {
 
 	it("match JavaScript's parsing, with either decimal separator", async () => {
 		await fc.assert(
-			fc.asyncProperty(texts, async (cells) => {
+			fc.property(texts, async (cells) => {
 				expect(await valuesOf(cells, { decimal: "point" })).toEqual(cells.map(Number));
 				const german = cells.map((cell) => cell.replace(".", ","));
 				expect(await valuesOf(german, { decimal: "comma" })).toEqual(cells.map(Number));
@@ -131,7 +131,7 @@ describe("numbers", () => {
 		const isAmbiguous = (cells) =>
 			cells.filter((cell) => cell.includes(".")).every((cell) => /^-?[1-9]\d{0,2}\.\d{3}$/.test(cell));
 		await fc.assert(
-			fc.asyncProperty(texts, async (cells) => {
+			fc.property(texts, async (cells) => {
 				const { signals, notes } = await read(["time;x", ...rows(cells)]);
 				if (isAmbiguous(cells) && notes.includes("decimal_assumed")) return;
 				expect(signals[0]!.values).toEqual(cells.map(Number));

@@ -17,10 +17,10 @@ it("formats a time in the same way whichever time came before", () => {
 	expect(decode(out.take())).toBe("2023-11-14T22:13:20.040Z");
 });
 
-it("formats a number in its precision, whichever numbers are cached", () => {
+it("formats a number in its precision, whichever numbers are cached", async () => {
 	const out = new TextBytes();
 	const values = fc.array(fc.oneof(fc.double(), fc.float()), { maxLength: 200, size: "max" });
-	fc.assert(
+	await fc.assert(
 		fc.property(values, (numbers) => {
 			let expected = "";
 			for (const value of [...numbers, ...numbers])

@@ -148,7 +148,7 @@ describe("an invalid expression", () => {
 		expect(errorOf("median(x, 2d) - mean(x, 1min)", [SLOW])?.message).toContain("more than 100000 samples");
 	});
 
-	it("fails only with a FormulaError inside the text, and otherwise gives finite or unknown results", () => {
+	it("fails only with a FormulaError inside the text, and otherwise gives finite or unknown results", async () => {
 		const word = fc.constantFrom(..."x x u 0 2 .5 1e308 1s 40ms 9d pi unknown g".split(" "));
 		const symbol = fc.constantFrom(..."+ - * / ^ < == != and or not ( ) , ; = . constructor".split(" "));
 		const { tree } = fc.letrec<{ tree: string }>((tie) => ({
@@ -169,7 +169,7 @@ describe("an invalid expression", () => {
 			const { length, position } = error.span!;
 			return position >= 0 && length >= 0 && position + length <= text.length;
 		});
-		fc.assert(property, { numRuns: Number(process.env.PROPERTY_RUNS ?? 500) });
+		await fc.assert(property, { numRuns: Number(process.env.PROPERTY_RUNS ?? 500) });
 	});
 });
 

@@ -26,7 +26,7 @@ function download(content: Uint8Array, { hash = blake3(content), size = content.
 
 it("returns the content however it is split, and never as a page", () =>
 	fc.assert(
-		fc.asyncProperty(fc.uint8Array(), fc.integer({ min: 1, max: 60 }), async (content, step) => {
+		fc.property(fc.uint8Array(), fc.integer({ min: 1, max: 60 }), async (content, step) => {
 			const file = await download(content, { step });
 			expect(await file.bytes()).toEqual(content);
 			expect(file.type).toBe("application/octet-stream");

@@ -262,7 +262,7 @@ describe("a hostile peer", () => {
 			.map(([type, body]) => frame(type, body));
 		const anything = fc.array(fc.oneof({ weight: 5, arbitrary: anyFrame }, fc.uint8Array({ maxLength: 50 })));
 		await fc.assert(
-			fc.asyncProperty(anything, async (pieces) => {
+			fc.property(anything, async (pieces) => {
 				await attack(C, a, [hello, ...pieces]);
 				const before = atB.events.length;
 				atA.topic.publish(Buffer.from("still here"));

@@ -2,20 +2,24 @@ import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { FrameReader, frame } from "./frames.ts";
 
-it("parses the same frames however a stream is split", () => {
+it("parses the same frames however a stream is split", async () => {
 	const bodies = fc.array(fc.tuple(fc.nat(255), fc.uint8Array({ maxLength: 40 })), { maxLength: 12 });
-	fc.assert(
-		fc.property(bodies, fc.infiniteStream(fc.integer({ min: 1, max: 30 })), (sent, sizes) => {
-			const stream = Buffer.concat(sent.map(([type, body]) => frame(type, body)));
-			const found: [number, Uint8Array][] = [];
-			const reader = new FrameReader(40, (type, body) => found.push([type, Uint8Array.from(body)]));
-			for (let at = 0; at < stream.length;) {
-				const size = sizes.next().value as number;
-				reader.push(stream.subarray(at, at + size));
-				at += size;
-			}
-			expect(found).toEqual(sent);
-		}),
+	await fc.assert(
+		fc.property(
+			bodies,
+			fc.iterator(fc.integer({ min: 1, max: 30 }), { minLength: Number.POSITIVE_INFINITY }),
+			(sent, sizes) => {
+				const stream = Buffer.concat(sent.map(([type, body]) => frame(type, body)));
+				const found: [number, Uint8Array][] = [];
+				const reader = new FrameReader(40, (type, body) => found.push([type, Uint8Array.from(body)]));
+				for (let at = 0; at < stream.length;) {
+					const size = sizes.next().value as number;
+					reader.push(stream.subarray(at, at + size));
+					at += size;
+				}
+				expect(found).toEqual(sent);
+			},
+		),
 	);
 });
 

@@ -60,8 +60,8 @@ const payload = fc.oneof(
 );
 
 describe("normalise", () => {
-	it("round-trips: normalise(present(sample)) equals the sample for every type", () => {
-		fc.assert(
+	it("round-trips: normalise(present(sample)) equals the sample for every type", async () => {
+		await fc.assert(
 			fc.property(typed, ({ type, sample }) => {
 				const wire = present(type, sample);
 				expect(normalise(type, wire)).toEqual(sample);
@@ -71,8 +71,8 @@ describe("normalise", () => {
 		);
 	});
 
-	it("never throws, and returns the type's shape or undefined", () => {
-		fc.assert(
+	it("never throws, and returns the type's shape or undefined", async () => {
+		await fc.assert(
 			fc.property(
 				fc.constantFrom(...CATALOGUE),
 				payload,
@@ -93,11 +93,11 @@ describe("normalise", () => {
 		);
 	});
 
-	it("keeps states within their list", () => {
+	it("keeps states within their list", async () => {
 		const withStates = CATALOGUE.filter(
 			(type) => type.shape === "vector" && type.fields.some((f) => f.states),
 		);
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.constantFrom(...withStates), payload, (type, value) => {
 				const sample = normalise(type, value) as Float64Array | undefined;
 				type.fields.forEach((field, i) => {

@@ -118,7 +118,7 @@ describe("an attribute's values", () => {
 		expect(read("eeg", null, -999, 65_535)).toEqual([-999, 65_535]);
 	});
 
-	it("are the same as a bare number and in every other form (property)", () => {
+	it("are the same as a bare number and in every other form (property)", async () => {
 		const scalars = CATALOGUE.filter(
 			(type) => type.shape === "scalar" && type.fields[0]!.states === undefined,
 		);
@@ -127,7 +127,7 @@ describe("an attribute's values", () => {
 			fc.constantFrom(0, 1, 0.5, -1, 127, -999),
 		);
 		const units = fc.constantFrom(null, "°F", "Pa", "km/h", "µV", "ratio");
-		fc.assert(
+		await fc.assert(
 			fc.property(
 				fc.constantFrom(...scalars),
 				units,

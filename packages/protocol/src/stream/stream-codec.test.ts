@@ -34,8 +34,8 @@ function roundTrip(times: number[], values: number[], stride: number, bits: 32 |
 }
 
 describe("varints", () => {
-	it("round-trip for every integer (property)", () => {
-		fc.assert(
+	it("round-trip for every integer (property)", async () => {
+		await fc.assert(
 			fc.property(fc.array(fc.integer({ min: -(2 ** 52), max: 2 ** 52 - 1 })), (numbers) => {
 				const writer = new ByteWriter(1);
 				for (const number of numbers) writer.signed(number);
@@ -58,13 +58,13 @@ describe("stream frames", () => {
 		.tuple(fc.integer({ min: -8_000_000, max: 8_000_000 }), fc.integer({ min: 0, max: 5 }))
 		.map(([n, d]) => Math.fround(n / 10 ** d));
 
-	it("round-trip 32-bit floats exactly, including unknown values (property)", () => {
-		fc.assert(
+	it("round-trip 32-bit floats exactly, including unknown values (property)", async () => {
+		await fc.assert(
 			fc.property(
 				steps,
 				fc.integer({ min: 1, max: 4 }),
 				fc.boolean(),
-				fc.infiniteStream(fc.oneof(decimal, decimal, number32)),
+				fc.iterator(fc.oneof(decimal, decimal, number32), { minLength: Number.POSITIVE_INFINITY }),
 				(dts, stride, mixed, source) => {
 					let time = EPOCH - 5_000;
 					const times = dts.map((dt) => (time += dt));
@@ -97,8 +97,8 @@ describe("stream frames", () => {
 		expect(size(1_000 / 2_048) - size(1)).toBeLessThanOrEqual(6);
 	});
 
-	it("round-trip 64-bit floats exactly (property)", () => {
-		fc.assert(
+	it("round-trip 64-bit floats exactly (property)", async () => {
+		await fc.assert(
 			fc.property(
 				fc.array(fc.double({ noDefaultInfinity: true }), { minLength: 1, maxLength: 50 }),
 				(values) => {
@@ -120,11 +120,11 @@ describe("stream frames", () => {
 		).toEqual([0.123, -0.4, 0.125]);
 	});
 
-	it("pack many differences with a separate parameter per component, including large ones (property)", () => {
+	it("pack many differences with a separate parameter per component, including large ones (property)", async () => {
 		const small = fc.integer({ min: -40, max: 40 });
 		const large = fc.integer({ min: -(2 ** 31), max: 2 ** 31 });
 		const column = fc.tuple(fc.constantFrom(1, 50), fc.oneof({ weight: 30, arbitrary: small }, large));
-		fc.assert(
+		await fc.assert(
 			fc.property(
 				fc.integer({ min: 1, max: 4 }),
 				fc.array(column, { minLength: 4, maxLength: 120 }),
@@ -195,7 +195,7 @@ describe("stream frames", () => {
 		expect(withFlags(7 << 1)).toMatchObject({ gap: { reason: "samples left out" } });
 	});
 
-	it("reject truncated or arbitrary bytes only with the expected error (property)", () => {
+	it("reject truncated or arbitrary bytes only with the expected error (property)", async () => {
 		const { bytes } = roundTrip([EPOCH, EPOCH + 4], [1, 2], 1, 32);
 		for (let length = 0; length < bytes.length; length++) {
 			if (length !== HEADER_BYTES)
@@ -205,7 +205,7 @@ describe("stream frames", () => {
 		const other = Uint8Array.from(bytes);
 		other[0] = STREAM_FORMAT + 7;
 		expect(() => decodeStreamFrame(other, EPOCH, () => 1)).toThrow(`stream format ${STREAM_FORMAT + 7}`);
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.uint8Array({ maxLength: 64 }), (noise) => {
 				try {
 					decodeStreamFrame(noise, EPOCH, () => 1);

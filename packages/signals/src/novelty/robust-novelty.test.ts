@@ -240,8 +240,8 @@ describe("RobustNovelty", () => {
 		expect(RobustNovelty.restore(new Array(23).fill(Number.NaN))).toBeUndefined();
 	});
 
-	it("keeps its state finite for any input", () => {
-		fc.assert(
+	it("keeps its state finite for any input", async () => {
+		await fc.assert(
 			fc.property(
 				fc.array(fc.tuple(fc.double(), fc.integer({ min: -5_000, max: 500_000 })), { maxLength: 400 }),
 				(values) => {

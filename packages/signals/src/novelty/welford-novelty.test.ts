@@ -3,8 +3,8 @@ import { describe, expect, it } from "vitest";
 import { WelfordNovelty } from "./welford-novelty.ts";
 
 describe("WelfordNovelty", () => {
-	it("matches the score of a two-pass computation over the previous values", () => {
-		fc.assert(
+	it("matches the score of a two-pass computation over the previous values", async () => {
+		await fc.assert(
 			fc.property(
 				fc.array(fc.double({ min: -1e3, max: 1e3, noNaN: true }), { minLength: 3, maxLength: 200 }),
 				(values) => {

@@ -136,10 +136,10 @@ describe("TiltBreath", () => {
 		});
 	});
 
-	it("returns a percentage from 0 to 100 for any input", () => {
+	it("returns a percentage from 0 to 100 for any input", async () => {
 		const number = fc.double({ min: -1e6, max: 1e6 });
 		const samples = fc.array(fc.tuple(fc.nat(500), fc.tuple(number, number, number)), { maxLength: 300 });
-		fc.assert(
+		await fc.assert(
 			fc.property(samples, (steps) => {
 				const breath = new TiltBreath();
 				let time = 0;

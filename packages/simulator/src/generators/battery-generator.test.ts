@@ -35,8 +35,8 @@ describe("BatteryGenerator", () => {
 		expect(battery(4).sample(0, HOUR_S)).toEqual({ level: 44, charging: true });
 	});
 
-	it("resumes from a saved state as if it had never stopped", () => {
-		fc.assert(
+	it("resumes from a saved state as if it had never stopped", async () => {
+		await fc.assert(
 			fc.property(
 				fc.double({ min: 0, max: 100, noNaN: true }),
 				fc.boolean(),

@@ -11,8 +11,8 @@ function moments(values: number[]): { mean: number; variance: number } {
 }
 
 describe("seeded numbers", () => {
-	it("depend only on seed and index, and lie in [0, 1)", () => {
-		fc.assert(
+	it("depend only on seed and index, and lie in [0, 1)", async () => {
+		await fc.assert(
 			fc.property(fc.nat(), fc.integer({ min: 0, max: 2 ** 52 }), (seed, index) => {
 				const value = uniformAt(seed, index);
 				expect(value).toBe(uniformAt(seed, index));

@@ -18,8 +18,8 @@ function source(rateHz: number, nowMs = NOW_MS) {
 }
 
 describe("samples on the wall clock", () => {
-	it("are never in the future, strictly increasing and taken once, even with irregular ticks", () => {
-		fc.assert(
+	it("are never in the future, strictly increasing and taken once, even with irregular ticks", async () => {
+		await fc.assert(
 			fc.property(rates, fc.array(fc.integer({ min: 0, max: 400 }), { maxLength: 30 }), (rateHz, steps) => {
 				const { taken, until } = source(rateHz);
 				let now = NOW_MS;

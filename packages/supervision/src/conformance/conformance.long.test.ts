@@ -25,7 +25,7 @@ describe("a supervision tree against the reference model", () => {
 	}, async () => {
 		const commands = fc.commands(commandArbitraries, { maxCommands: COMMANDS, size: "max" });
 		await fc.assert(
-			fc.asyncProperty(treePlan, commands, async (plan, sequence) => {
+			fc.property(treePlan, commands, async (plan, sequence) => {
 				await fc.asyncModelRun(() => setUp(plan), sequence);
 			}),
 			{ numRuns: RUNS },

@@ -40,8 +40,8 @@ describe("allocate", () => {
 		expect(allocate([], 5)).toMatchObject({ demanded: 0, granted: 0, contended: false, pauseBelow: 0 });
 	});
 
-	it("never exceeds the budget unless the minimum cost does", () => {
-		fc.assert(
+	it("never exceeds the budget unless the minimum cost does", async () => {
+		await fc.assert(
 			fc.property(classes, part, (list, share) => {
 				const budget = demandOf(list) * share;
 				const shares = allocate(list, budget);
@@ -51,8 +51,8 @@ describe("allocate", () => {
 		);
 	});
 
-	it("gives every stream its full rate when the budget covers it", () => {
-		fc.assert(
+	it("gives every stream its full rate when the budget covers it", async () => {
+		await fc.assert(
 			fc.property(classes, (list) => {
 				const shares = allocate(list, demandOf(list) * (1 + 1e-9));
 				expect(shares).toMatchObject({ contended: false, pauseBelow: 0, lambda: Number.POSITIVE_INFINITY });
@@ -61,8 +61,8 @@ describe("allocate", () => {
 		);
 	});
 
-	it("uses the entire budget while streams are throttled and none is paused", () => {
-		fc.assert(
+	it("uses the entire budget while streams are throttled and none is paused", async () => {
+		await fc.assert(
 			fc.property(classes, part, (list, share) => {
 				const budget = demandOf(list) * share;
 				const shares = allocate(list, budget);
@@ -72,8 +72,8 @@ describe("allocate", () => {
 		);
 	});
 
-	it("keeps every rate within the bounds of its level, or pauses it", () => {
-		fc.assert(
+	it("keeps every rate within the bounds of its level, or pauses it", async () => {
+		await fc.assert(
 			fc.property(classes, part, (list, share) => {
 				const shares = allocate(list, demandOf(list) * share);
 				for (const stream of list) {
@@ -86,8 +86,8 @@ describe("allocate", () => {
 		);
 	});
 
-	it("slows no stream when the budget grows", () => {
-		fc.assert(
+	it("slows no stream when the budget grows", async () => {
+		await fc.assert(
 			fc.property(classes, part, part, (list, one, other) => {
 				const [small, large] = [Math.min(one, other), Math.max(one, other)].map((share) =>
 					allocate(list, demandOf(list) * share),
@@ -103,8 +103,8 @@ describe("allocate", () => {
 		);
 	});
 
-	it("gives higher rates to streams with more weight per cost at the same level", () => {
-		fc.assert(
+	it("gives higher rates to streams with more weight per cost at the same level", async () => {
+		await fc.assert(
 			fc.property(classes, part, (list, share) => {
 				const shares = allocate(list, demandOf(list) * share);
 				for (const one of list) {
@@ -117,8 +117,8 @@ describe("allocate", () => {
 		);
 	});
 
-	it("follows the square-root law for rates that are not clamped", () => {
-		fc.assert(
+	it("follows the square-root law for rates that are not clamped", async () => {
+		await fc.assert(
 			fc.property(classes, part, (list, share) => {
 				const shares = allocate(list, demandOf(list) * share);
 				const free = list.filter((stream) => {
@@ -135,8 +135,8 @@ describe("allocate", () => {
 		);
 	});
 
-	it("cannot be improved by moving budget from one class to another", () => {
-		fc.assert(
+	it("cannot be improved by moving budget from one class to another", async () => {
+		await fc.assert(
 			fc.property(classes, part, fc.double({ min: 0.01, max: 0.5, noNaN: true }), (list, share, step) => {
 				const shares = allocate(list, demandOf(list) * share);
 				if (shares.pauseBelow > 0) return;
@@ -158,8 +158,8 @@ describe("allocate", () => {
 		);
 	});
 
-	it("gives the same rates when a class is split in two", () => {
-		fc.assert(
+	it("gives the same rates when a class is split in two", async () => {
+		await fc.assert(
 			fc.property(classes, part, (list, share) => {
 				const budget = demandOf(list) * share;
 				const split = list.flatMap((stream) => [
@@ -210,8 +210,8 @@ describe("allocate with server-granted leases", () => {
 		expect(shares).toMatchObject({ contended: true, lambda: Number.POSITIVE_INFINITY });
 	});
 
-	it("never gives a pooled stream less than it would get without the lease", () => {
-		fc.assert(
+	it("never gives a pooled stream less than it would get without the lease", async () => {
+		await fc.assert(
 			fc.property(
 				classes,
 				part,

@@ -9,8 +9,8 @@ describe("messageCost", () => {
 		expect(messageCost(56, 8)).toBe(2_048);
 	});
 
-	it("rounds up by less than a quarter octave and leaves exact steps unchanged", () => {
-		fc.assert(
+	it("rounds up by less than a quarter octave and leaves exact steps unchanged", async () => {
+		await fc.assert(
 			fc.property(fc.integer({ min: 0, max: 1e6 }), fc.integer({ min: 1, max: 1_000 }), (bytes, viewers) => {
 				const [exact, cost] = [(bytes + 200) * viewers, messageCost(bytes, viewers)];
 				expect(cost / exact).toBeGreaterThanOrEqual(1 - 1e-9);

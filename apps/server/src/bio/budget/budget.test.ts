@@ -60,8 +60,8 @@ describe("stepBudget", () => {
 		expect(step({ pressure: 0.95, held: state.unitsPerSecond * 0.99 })).toBeCloseTo(0.99, 9);
 	});
 
-	it("stays between 0.1 and 1.2 times the capacity for any input", () => {
-		fc.assert(
+	it("stays between 0.1 and 1.2 times the capacity for any input", async () => {
+		await fc.assert(
 			fc.property(
 				fc.array(
 					fc.record({

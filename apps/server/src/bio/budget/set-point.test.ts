@@ -72,14 +72,14 @@ describe("stepSetPoint", () => {
 		expect(after(times(1_000, { limited: true })).pressure).toBe(0.85);
 	});
 
-	it("never rises on evidence of overload", () => {
+	it("never rises on evidence of overload", async () => {
 		const minute = fc.record({
 			loopDelayP99Ms: fc.integer({ min: 0, max: 120 }),
 			ownLoopDelayP99Ms: fc.integer({ min: 0, max: 120 }),
 			ageHighP95Ms: fc.integer({ min: 0, max: 600 }),
 			limited: fc.boolean(),
 		});
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.array(minute, { maxLength: 60 }), minute, (minutes, last) => {
 				const before = after(minutes);
 				const { pressure } = after([last], before);

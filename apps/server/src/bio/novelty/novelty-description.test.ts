@@ -74,11 +74,11 @@ describe("alarm descriptions", () => {
 		);
 	});
 
-	it("always show the value outside the stated range, on the correct side", () => {
+	it("always show the value outside the stated range, on the correct side", async () => {
 		const size = fc.double({ min: -1e6, max: 1e6, noNaN: true });
 		const positive = fc.double({ min: 1e-9, max: 1e4, noNaN: true });
 		const digits = fc.integer({ min: 0, max: 3 });
-		fc.assert(
+		await fc.assert(
 			fc.property(
 				size,
 				size,
@@ -99,10 +99,10 @@ describe("alarm descriptions", () => {
 		);
 	});
 
-	it("show a new level that differs from the old one", () => {
+	it("show a new level that differs from the old one", async () => {
 		const size = fc.double({ min: -1e6, max: 1e6, noNaN: true });
 		const digits = fc.integer({ min: 0, max: 3 });
-		fc.assert(
+		await fc.assert(
 			fc.property(size, fc.double({ min: 1e-9, max: 1e4, noNaN: true }), digits, (centre, far, d) => {
 				const level = centre + Math.max(far, 1e-4 * Math.abs(centre));
 				const [now, before] = numbers(shiftWords({ ...heart, digits: d, unit: null }, { centre, level }));

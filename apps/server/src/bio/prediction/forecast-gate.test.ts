@@ -48,13 +48,13 @@ describe("materialForecast", () => {
 		expect(all).toEqual([0, 0, 0.2, 0.2, 0.31, 0.09, 0, 0, 0.15]);
 	});
 
-	it("changes at most once under noise within its margins, at any level", () => {
+	it("changes at most once under noise within its margins, at any level", async () => {
 		const level = fc.double({ min: 0, max: 1, noNaN: true });
 		const noise = fc.array(fc.double({ min: -0.034, max: 0.034, noNaN: true }), {
 			minLength: 1,
 			maxLength: 50,
 		});
-		fc.assert(
+		await fc.assert(
 			fc.property(level, noise, (mean, deviations) => {
 				let [published, changes] = [0, 0];
 				for (const deviation of deviations) {

@@ -49,7 +49,7 @@ describe("InterestForecaster", () => {
 		expect([forecaster.present, forecaster.advancedTo]).toEqual([1, MONDAY]);
 	});
 
-	it("learns the same from a series regardless of the update frequency", () => {
+	it("learns the same from a series regardless of the update frequency", async () => {
 		const changes = fc.array(
 			fc.record({
 				afterMs: fc.integer({ min: 0, max: 500_000 }),
@@ -57,7 +57,7 @@ describe("InterestForecaster", () => {
 			}),
 			{ minLength: 1, maxLength: 60 },
 		);
-		fc.assert(
+		await fc.assert(
 			fc.property(changes, fc.integer({ min: 1_000, max: 400_000 }), (course, everyMs) => {
 				const [seldom, often] = [new InterestForecaster(week), new InterestForecaster(week)];
 				let at = MONDAY;

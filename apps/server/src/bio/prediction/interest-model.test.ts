@@ -30,8 +30,8 @@ describe("InterestModel", () => {
 		expect(new InterestModel().typical(17)).toBe(0);
 	});
 
-	it("always returns a value between the minimum and maximum learned", () => {
-		fc.assert(
+	it("always returns a value between the minimum and maximum learned", async () => {
+		await fc.assert(
 			fc.property(lessons, slot, (of, at) => {
 				const typical = taught(of).typical(at);
 				const values = of.length === 0 ? [0] : of.map(([, x]) => x);
@@ -41,8 +41,8 @@ describe("InterestModel", () => {
 		);
 	});
 
-	it("converges to a constant input from any start, despite one-byte bins", () => {
-		fc.assert(
+	it("converges to a constant input from any start, despite one-byte bins", async () => {
+		await fc.assert(
 			fc.property(share, share, (first, then) => {
 				const model = new InterestModel();
 				weeks(model, 1, () => first);
@@ -53,8 +53,8 @@ describe("InterestModel", () => {
 		);
 	});
 
-	it("behaves the same after a restore", () => {
-		fc.assert(
+	it("behaves the same after a restore", async () => {
+		await fc.assert(
 			fc.property(lessons, lessons, (of, more) => {
 				const model = taught(of);
 				const restored = new InterestModel(model.bins.slice(), model.learned);

@@ -33,8 +33,8 @@ describe("LocalWeek", () => {
 		expect(week.name(Date.UTC(2024, 0, 2, 9, 20))).toBe("Tue 09:15");
 	});
 
-	it("matches wall-clock time for lookups in any order", () => {
-		fc.assert(
+	it("matches wall-clock time for lookups in any order", async () => {
+		await fc.assert(
 			fc.property(
 				fc.constantFrom(...ZONES),
 				fc.array(moment, { minLength: 1, maxLength: 20 }),

@@ -94,7 +94,7 @@ function applyReal(real: ViewerInterest, what: string, { attribute, kind, sensor
 describe("attention", () => {
 	it("always equals the maximum over all viewers of their capped leases", async () => {
 		await fc.assert(
-			fc.asyncProperty(fc.array(step, { maxLength: 80 }), async (steps) => {
+			fc.property(fc.array(step, { maxLength: 80 }), async (steps) => {
 				const clock = new FakeClock();
 				const attention = new AttentionTable();
 				const reals = Array.from({ length: VIEWERS }, () => new ViewerInterest(attention, clock));

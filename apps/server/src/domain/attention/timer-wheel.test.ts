@@ -41,12 +41,12 @@ describe("TimerWheel", () => {
 		expect(fired).toBe(1);
 	});
 
-	it("fires every timer once, never early and less than two ticks late", () => {
+	it("fires every timer once, never early and less than two ticks late", async () => {
 		const step = fc.record({
 			after: fc.integer({ min: 0, max: WHEEL_TICK_MS }),
 			delay: fc.oneof(fc.integer({ min: 0, max: 3_000 }), fc.integer({ min: 100_000, max: 260_000 })),
 		});
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.integer({ min: 0, max: 1e6 }), fc.array(step, { maxLength: 40 }), (start, steps) => {
 				const wheel = new TimerWheel();
 				const late: number[] = [];

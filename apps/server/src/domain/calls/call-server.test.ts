@@ -179,7 +179,7 @@ it("answers any sequence of events without crashing, and never exceeds its limit
 	await clients[0]!.join();
 	const [server] = running;
 	await fc.assert(
-		fc.asyncProperty(step, async ({ event, payload, who }) => {
+		fc.property(step, async ({ event, payload, who }) => {
 			const { caller, handle, state } = clients[who]!;
 			const request = readCallRequest(
 				event,

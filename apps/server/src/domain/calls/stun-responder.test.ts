@@ -21,11 +21,11 @@ it.each([
 	);
 });
 
-it("ignores other datagrams, including its own responses", () => {
+it("ignores other datagrams, including its own responses", async () => {
 	const from = { address: "192.0.2.1", port: 1 };
 	expect(bindingResponse(bindingResponse(REQUEST, from)!, from)).toBeUndefined();
 	expect(bindingResponse(Buffer.concat([REQUEST, Buffer.alloc(4)]), from)).toBeUndefined();
-	fc.assert(
+	await fc.assert(
 		fc.property(
 			fc.uint8Array({ maxLength: 64 }),
 			(bytes) => bindingResponse(Buffer.from(bytes), from) === undefined,

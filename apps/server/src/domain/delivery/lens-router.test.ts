@@ -228,7 +228,7 @@ describe("LensRouter", () => {
 			count: fc.integer({ min: 1, max: 12 }),
 		});
 		await fc.assert(
-			fc.asyncProperty(fc.array(action, { maxLength: 120 }), async (actions) => {
+			fc.property(fc.array(action, { maxLength: 120 }), async (actions) => {
 				const bench = new DeliveryBench(3);
 				const ends = [bench.viewer(), bench.viewer("binary"), bench.viewer("binary")];
 				const next = [1_000, 1_000, 1_000];

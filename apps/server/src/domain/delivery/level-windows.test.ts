@@ -35,9 +35,9 @@ describe("LevelWindows", () => {
 		expect(windows(levels)).toEqual([25, 100, 500]);
 	});
 
-	it("are never shorter with a smaller budget (property)", () => {
+	it("are never shorter with a smaller budget (property)", async () => {
 		const lambda = fc.double({ min: 1e-6, max: 1e6, noNaN: true });
-		fc.assert(
+		await fc.assert(
 			fc.property(lambda, lambda, (a, b) => {
 				const [less, more] = [new LevelWindows(), new LevelWindows()];
 				less.update(allocation(Math.min(a, b)));

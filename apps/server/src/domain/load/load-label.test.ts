@@ -55,8 +55,8 @@ describe("LoadLabel", () => {
 		expect(label.update(0.1, 10_500, false)).toBe("normal");
 	});
 
-	it("never starts a label whose threshold the pressure did not reach for a full second", () => {
-		fc.assert(
+	it("never starts a label whose threshold the pressure did not reach for a full second", async () => {
+		await fc.assert(
 			fc.property(fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { maxLength: 200 }), (pressures) => {
 				const label = new LoadLabel();
 				const reached = (pressure: number) => [0.5, 0.7, 0.85].filter((enter) => pressure >= enter).length;

@@ -30,9 +30,9 @@ describe("Pressure", () => {
 		expect(pressure.bottleneck).toBe("memory");
 	});
 
-	it("stays within the range of its inputs", () => {
+	it("stays within the range of its inputs", async () => {
 		const reading = fc.record({ loop: fc.double({ min: 0, max: 1, noNaN: true }), ms: fc.nat(5_000) });
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.array(reading, { minLength: 1 }), (readings) => {
 				const pressure = new Pressure();
 				let most = 0;

@@ -8,7 +8,7 @@ import {
 	isEmpty,
 } from "./awaited-conversions.ts";
 
-it("awaits a conversion that gives its samples the present scale, after any changes and undos (property)", () => {
+it("awaits a conversion that gives its samples the present scale, after any changes and undos (property)", async () => {
 	const step = fc.constantFrom("sample", "convert", "undo", 1, 2, 4);
 	const property = fc.property(fc.array(step, { maxLength: 30, size: "max" }), (steps) => {
 		// The device always sends 1, and a sample's index is its time.
@@ -36,5 +36,5 @@ it("awaits a conversion that gives its samples the present scale, after any chan
 			expect(new Set(known)).toEqual(new Set([factor]));
 		}
 	});
-	fc.assert(property, { numRuns: 500 });
+	await fc.assert(property, { numRuns: 500 });
 });

@@ -24,8 +24,8 @@ const step = fc.record({
 	person: fc.constantFrom(...PEOPLE),
 });
 
-it("finds the same rooms as a scan of all rooms", () => {
-	fc.assert(
+it("finds the same rooms as a scan of all rooms", async () => {
+	await fc.assert(
 		fc.property(fc.array(step, { minLength: 20, maxLength: 60 }), (steps) => {
 			const index = new RoomIndex();
 			const rooms = ["a", "b", "b"].map(newRoom);

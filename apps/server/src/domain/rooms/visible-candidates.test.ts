@@ -102,7 +102,7 @@ it("gives each viewer the sensors that a check of all sensors finds", async () =
 		maxLength: 20,
 	});
 	await fc.assert(
-		fc.asyncProperty(steps, async (all) => {
+		fc.property(steps, async (all) => {
 			const { ownership, setRoom } = await open();
 			for (const step of all) {
 				if ("room" in step) await setRoom(step);

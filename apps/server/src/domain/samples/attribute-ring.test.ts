@@ -54,13 +54,13 @@ describe("AttributeRing", () => {
 		expect([5, 10, 15, 20, 40, 41].map((time) => ring.positionAt(time))).toEqual([0, 0, 1, 1, 3, 4]);
 	});
 
-	it("matches a sorted list with the same limits (property)", () => {
+	it("matches a sorted list with the same limits (property)", async () => {
 		// Large steps reach the age limit, and small ones reach the size limit.
 		const sequences = [
 			{ min: -2_500, max: 400 },
 			{ min: -20, max: 20 },
 		].map((range) => fc.array(fc.integer(range), { maxLength: 300, size: "max" }));
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.oneof(...sequences), (steps) => {
 				const ring = new AttributeRing(64, 1, limits);
 				const model: [number, number][] = [];
@@ -182,11 +182,11 @@ describe("AttributeRing", () => {
 		}
 	});
 
-	it("copies the same values as reading samples individually (property)", () => {
+	it("copies the same values as reading samples individually (property)", async () => {
 		const ring = new AttributeRing(32, 2, { keepMs: 1e9, maxSamples: 65_536 });
 		for (let k = 0; k < 1_500; k++) ring.append(k * 3, Float64Array.of(k, -k));
 		const position = fc.integer({ min: 0, max: 1_500 });
-		fc.assert(
+		await fc.assert(
 			fc.property(position, position, (a, b) => {
 				const [from, to] = [Math.min(a, b), Math.max(a, b)];
 				const [times, values] = [new Float64Array(1_501), new Float64Array(3_002)];

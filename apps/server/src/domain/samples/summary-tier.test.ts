@@ -58,12 +58,12 @@ describe("SummaryTier", () => {
 		}
 	});
 
-	it("matches the newest buckets of a summarised list (property)", () => {
+	it("matches the newest buckets of a summarised list (property)", async () => {
 		const sample = fc.record({
 			step: fc.integer({ min: 0, max: 2_500 }),
 			value: fc.integer({ min: -50, max: 50 }),
 		});
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.array(sample, { maxLength: 200 }), fc.integer({ min: 1, max: 40 }), (samples, limit) => {
 				const tier = new SummaryTier(1_000, limit, new ByteLedger());
 				const buckets = new Map<number, number[]>();

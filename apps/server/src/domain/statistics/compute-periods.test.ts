@@ -108,7 +108,7 @@ describe("a meter", () => {
 
 	it("has the net total of each period, or is uncertain, however it runs backwards", () =>
 		fc.assert(
-			fc.asyncProperty(
+			fc.property(
 				fc.constantFrom(1, 4, 12),
 				fc.constantFrom(100, 1_000, 50_000),
 				fc.array(
@@ -237,7 +237,7 @@ describe("for a meter with an interval from seconds to a day", () => {
 
 	it("a healthy one is not marked, unless it is read too rarely to show its total before a reset", () =>
 		fc.assert(
-			fc.asyncProperty(devices, async (device) => {
+			fc.property(devices, async (device) => {
 				const marks = await check(device, logOf(device));
 				if (device.meter === "lifetime" || device.stepS <= 3_600) expect(marks).not.toContain(true);
 			}),
@@ -281,7 +281,7 @@ describe("for a meter with an interval from seconds to a day", () => {
 		const faults = fc.constantFrom("zero", "spike", "outage", "frozen");
 		const minutes = fc.constantFrom(1, 25, 90, 300, 1_200, 1_440);
 		return fc.assert(
-			fc.asyncProperty(devices, faults, fc.nat(95), minutes, async (device, fault, quarter, length) => {
+			fc.property(devices, faults, fc.nat(95), minutes, async (device, fault, quarter, length) => {
 				const samples = logOf(device);
 				const [from, frozen] = samples.find(
 					([time]) => time >= START + 2 * DAY_MS + quarter * 15 * MINUTE_MS,
@@ -325,7 +325,7 @@ describe("for any meter with faults and outages", () => {
 
 	it("a day does not depend on the requested range", () =>
 		fc.assert(
-			fc.asyncProperty(log, choices, fc.nat(25), async (samples, options, day) => {
+			fc.property(log, choices, fc.nat(25), async (samples, options, day) => {
 				const all = await compute(samples, [0, 40], options);
 				expect(await compute(samples, [day, day], options)).toEqual([all[day]]);
 			}),
@@ -334,7 +334,7 @@ describe("for any meter with faults and outages", () => {
 
 	it("a day's hours add up to it", () =>
 		fc.assert(
-			fc.asyncProperty(log, choices, fc.nat(25), async (samples, options, day) => {
+			fc.property(log, choices, fc.nat(25), async (samples, options, day) => {
 				const [whole] = await compute(samples, [day, day], options);
 				const hours = await compute(samples, [day, day], { ...options, every: "hour" });
 				for (const key of ["increase", "resets", "count", "integral"] as const)
@@ -348,7 +348,7 @@ describe("for any meter with faults and outages", () => {
 
 	it("hidden samples have no effect", () =>
 		fc.assert(
-			fc.asyncProperty(log, choices, fc.nat(40), async (samples, options, index) => {
+			fc.property(log, choices, fc.nat(40), async (samples, options, index) => {
 				const shared = [samples.slice(index, index + 10), samples.slice(60, 90)];
 				const readable = shared.map((part) => ({ from: part[0]![0], to: part.at(-1)![0] }));
 				expect(await compute(samples, [5, 15], { ...options, readable })).toEqual(

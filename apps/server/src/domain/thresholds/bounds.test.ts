@@ -15,8 +15,8 @@ it("starts an alarm at the limit and ends it one margin inside the limit", () =>
 	expect(crossedSide(bounds, 51.9, { side: "below", value: 50 })).toBe("below");
 });
 
-it("raises only one alarm for noise smaller than the margin", () => {
-	fc.assert(
+it("raises only one alarm for noise smaller than the margin", async () => {
+	await fc.assert(
 		fc.property(fc.array(fc.double({ min: -1, max: 1, noNaN: true }), { maxLength: 200 }), (noise) => {
 			let beyond = false;
 			let begins = 0;

@@ -62,7 +62,7 @@ function pair() {
 }
 
 describe("Links", () => {
-	it("deliver each link's messages once and in order, and recover from any loss", () => {
+	it("deliver each link's messages once and in order, and recover from any loss", async () => {
 		const step = fc.constantFrom(
 			"a sends",
 			"b sends",
@@ -74,7 +74,7 @@ describe("Links", () => {
 			"drop",
 			"reopen",
 		);
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.array(step, { maxLength: 200, size: "max" }), (steps) => {
 				const { a, b, deliver, queue, settle } = pair();
 				const actions = {

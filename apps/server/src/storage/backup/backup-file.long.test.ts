@@ -30,7 +30,7 @@ describe("a backup file", () => {
 			fc.nat(600_000).map((size) => Buffer.alloc(size, String(size))),
 		);
 		const entry = fc.record({ chunks: fc.array(chunk, { maxLength: 3 }), isSkipped: fc.boolean() });
-		const property = fc.asyncProperty(fc.array(entry, { maxLength: 4 }), async (written) => {
+		const property = fc.property(fc.array(entry, { maxLength: 4 }), async (written) => {
 			rmSync(file, { force: true });
 			await writeBackupFile(file, tables(written.map(({ chunks }) => chunks)));
 			let index = 0;

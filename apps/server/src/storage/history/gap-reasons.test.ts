@@ -47,9 +47,9 @@ describe("explainGaps", () => {
 		expect(reasonOf({ offline: minutes(0, 10) }, 60 * MINUTE)).toBeUndefined();
 	});
 
-	it("gives the same reasons for a list of gaps as for each gap alone", () => {
+	it("gives the same reasons for a list of gaps as for each gap alone", async () => {
 		const steps = fc.array(fc.integer({ min: 1, max: 400 }), { maxLength: 60 });
-		fc.assert(
+		await fc.assert(
 			fc.property(steps, steps, steps, (a, b, c) => {
 				const [gaps, offline, paused] = [spans(a), spans(b), spans(c)];
 				const absences = { ...NOTHING, offline, paused };

@@ -6,9 +6,9 @@ import { selectorOf, valueTopic } from "./value-topics.ts";
 
 const seed = chosenSeed(undefined);
 
-it("gives every sensor id one topic level that leads back to it", () => {
+it("gives every sensor id one topic level that leads back to it", async () => {
 	const unit = fc.constantFrom(..."/+#%2Ff3aü😀 \u0085\uffff");
-	fc.assert(
+	await fc.assert(
 		fc.property(fc.string({ unit, minLength: 1 }), (sensorId) => {
 			const topic = valueTopic("root", sensorId, "hr");
 			expect(topic).toMatch(/^root\/[^/+#\u0085\uffff]+\/hr$/);
@@ -18,13 +18,13 @@ it("gives every sensor id one topic level that leads back to it", () => {
 	);
 });
 
-it("selects exactly the attributes whose topics a filter matches", () => {
+it("selects exactly the attributes whose topics a filter matches", async () => {
 	const levels = fc.array(fc.constantFrom("root", "a", "b", "+", "#", "", "a#"), {
 		minLength: 1,
 		maxLength: 5,
 	});
 	const id = fc.constantFrom("a", "b");
-	fc.assert(
+	await fc.assert(
 		fc.property(levels, id, id, (parts, sensorId, attributeId) => {
 			const filter = parts.join("/");
 			const selector = selectorOf("root", filter);

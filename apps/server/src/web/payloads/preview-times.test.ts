@@ -17,7 +17,7 @@ const device = fc.record({
 
 it("previews the times and corrections that a live sensor gets (property)", async () => {
 	await fc.assert(
-		fc.asyncProperty(device, async ({ frames, paceMs, start }) => {
+		fc.property(device, async ({ frames, paceMs, start }) => {
 			const rig = await ChannelRig.start();
 			const times = new PreviewTimes();
 			const run = new DryRun([], times);

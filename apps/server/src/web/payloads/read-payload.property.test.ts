@@ -57,13 +57,13 @@ const topic = fc.constantFrom(
 	...["p/status/switch:0", "rtl_433/h/events", "owntracks/a/b", "homeassistant/sensor/a/config", "p/status"],
 );
 
-it("reads any payload on any topic, or rejects it with an error from the catalogue", () => {
+it("reads any payload on any topic, or rejects it with an error from the catalogue", async () => {
 	const payload = fc.oneof(
 		{ weight: 8, arbitrary: text.map((each) => Buffer.from(each)) },
 		fc.uint8Array().map((bytes) => Buffer.from(bytes)),
 		fc.tuple(text, fc.nat(60)).map(([each, end]) => gzipSync(each).subarray(0, end)),
 	);
-	fc.assert(
+	await fc.assert(
 		fc.property(topic, payload, (name, bytes) => {
 			const message = emptyMessage();
 			try {
@@ -84,9 +84,9 @@ it("reads any payload on any topic, or rejects it with an error from the catalog
 	);
 });
 
-it("stores every number of a nested document in a signal of its own, and no secret", () => {
+it("stores every number of a nested document in a signal of its own, and no secret", async () => {
 	const keys = fc.constantFrom("a", "b", "a_b", "a b", "1", "a_1", "data", "payload", "password");
-	fc.assert(
+	await fc.assert(
 		fc.property(documents(keys, fc.constant(0)), (shape) => {
 			let count = 0;
 			const sent = JSON.stringify(shape, (key, value) =>
@@ -107,8 +107,8 @@ it("stores every number of a nested document in a signal of its own, and no secr
 	);
 });
 
-it("parses the JSON paths that it formats", () => {
-	fc.assert(
+it("parses the JSON paths that it formats", async () => {
+	await fc.assert(
 		fc.property(fc.array(fc.oneof(fc.nat(), fc.string({ unit: "binary" }), fc.string())), (keys) => {
 			const path = keys.reduce<JsonPath>((parent, key) => ({ parent, key }), undefined);
 			expect(parsePath(formatPath(path))).toEqual(keys);
@@ -117,7 +117,7 @@ it("parses the JSON paths that it formats", () => {
 	);
 });
 
-it("reads compiled lines as the full parser does", () => {
+it("reads compiled lines as the full parser does", async () => {
 	const value = fc.oneof(
 		fc.stringMatching(/^-?\d{1,19}(\.\d{0,9})?i?$/),
 		fc.stringMatching(/^[-\d.ie t]{0,4}$/),
@@ -136,7 +136,7 @@ it("reads compiled lines as the full parser does", () => {
 		readLineProtocol(content, message, "");
 		return [message.problem?.message, message.sensors.map(({ id, readings }) => [id, readings])];
 	};
-	fc.assert(
+	await fc.assert(
 		fc.property(fc.array(line, { minLength: 10, maxLength: 40 }), (lines) => {
 			// An indented line fits no compiled layout.
 			const expected = (some: string[]) => read(some.join("\n "));
@@ -184,7 +184,7 @@ it("keeps any recipe valid, whatever message it is applied to", async () => {
 		documents(name, fc.constantFrom(1, null, "a=1", NOW)).map((value) => JSON.stringify(value)),
 	);
 	await fc.assert(
-		fc.asyncProperty(recipes, topic, body, async (recipe, to, payload) => {
+		fc.property(recipes, topic, body, async (recipe, to, payload) => {
 			const device = new TestDevice({ recipe: recipeSchema.parse({ version: 1, ...recipe }) });
 			await device.send(to, payload);
 			for (const stored of device.recipes.values())

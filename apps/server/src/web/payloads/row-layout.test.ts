@@ -23,8 +23,8 @@ function read(rows: object[]) {
 	return { notes, unread, sensors: sensors.map((sensor) => [sensor.id, sensor.events()]) };
 }
 
-it("reads rows by a layout exactly as it would interpret each of them", () => {
-	fc.assert(
+it("reads rows by a layout exactly as it would interpret each of them", async () => {
+	await fc.assert(
 		fc.property(tables, (rows) => {
 			// A field that is not stored rules out a layout.
 			expect(read(rows)).toEqual(read(rows.map((row) => ({ ...row, password: 1 }))));

@@ -280,7 +280,7 @@ it("reads the same content with the same recipe as a file, by HTTP and by MQTT",
 	const choices = fc.tuple(time, values, filter, sensor);
 	const count = fc.integer({ min: 4, max: 12 });
 	await fc.assert(
-		fc.asyncProperty(choices, fc.constantFrom(...CONTAINERS), count, async (parts, [rows, write], length) => {
+		fc.property(choices, fc.constantFrom(...CONTAINERS), count, async (parts, [rows, write], length) => {
 			const merged = (key: keyof Choice["recipe"], first = {}) =>
 				Object.assign({ ...first }, ...parts.map(({ recipe }) => recipe[key]));
 			const split = parts.flatMap(({ recipe }) => recipe.rows?.split ?? []);

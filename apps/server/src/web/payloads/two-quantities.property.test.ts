@@ -89,7 +89,7 @@ function expectOneSignalEach(stored: unknown[][], rounds: Reading[][]): void {
 
 it.each(Object.keys(WAYS))("stores each source in a signal of its own: %s", (way) =>
 	fc.assert(
-		fc.asyncProperty(ROUNDS, async (rounds) => {
+		fc.property(ROUNDS, async (rounds) => {
 			const device = new TestDevice();
 			for (const message of rounds.flatMap(WAYS[way]!)) await device.send(...message);
 			expectOneSignalEach(

@@ -16,8 +16,8 @@ describe("AutoRange", () => {
 		expect(new AutoRange(1).include(Number.NaN, Number.NaN)).toBe(false);
 	});
 
-	it("always contains the last included values", () => {
-		fc.assert(
+	it("always contains the last included values", async () => {
+		await fc.assert(
 			fc.property(
 				fc.array(fc.tuple(fc.integer({ min: -1000, max: 1000 }), fc.nat(500)), { minLength: 1 }),
 				(steps) => {

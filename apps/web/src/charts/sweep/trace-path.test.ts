@@ -28,8 +28,8 @@ const map = { originMs: 0, pxPerMs: 0.1, low: 0, scale: 1, bottom: 100 };
 const all = (samples: SampleRing) => ({ first: 0, last: samples.length - 1 });
 
 describe("tracePath", () => {
-	it("never joins samples that are further apart than the gap threshold", () => {
-		fc.assert(
+	it("never joins samples that are further apart than the gap threshold", async () => {
+		await fc.assert(
 			fc.property(fc.array(fc.integer({ min: 1, max: 200 }), { minLength: 2, maxLength: 60 }), (steps) => {
 				let time = 0;
 				const times = steps.map((step) => (time += step));

@@ -20,9 +20,9 @@ it.each([
 	expect(readings(values).join(" ")).toBe(expected);
 });
 
-it("reads points differently that are a pixel apart, and labels each axis with distinct ticks", () => {
+it("reads points differently that are a pixel apart, and labels each axis with distinct ticks", async () => {
 	const number = (min, max) => fc.double({ min, max, noNaN: true });
-	fc.assert(
+	await fc.assert(
 		fc.property(
 			number(-1e4, 1e4),
 			number(1, 10),

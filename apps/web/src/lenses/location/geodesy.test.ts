@@ -23,8 +23,8 @@ describe("geodesy", () => {
 		);
 	});
 
-	it("computes a destination that is consistent with distance and bearing", () => {
-		fc.assert(
+	it("computes a destination that is consistent with distance and bearing", async () => {
+		await fc.assert(
 			fc.property(
 				place,
 				fc.double({ min: 0, max: 359, noNaN: true }),

@@ -11,9 +11,9 @@ describe("visibleRows", () => {
 		expect(visibleRows(10, 50, 100_000, 500)).toEqual({ first: 9, end: 10, above: 450, below: 0 });
 	});
 
-	it("preserves the total height and covers the screen with a bounded number of rows", () => {
+	it("preserves the total height and covers the screen with a bounded number of rows", async () => {
 		const size = fc.integer({ min: 1, max: 5000 });
-		fc.assert(
+		await fc.assert(
 			fc.property(
 				size,
 				fc.integer({ min: 24, max: 200 }),

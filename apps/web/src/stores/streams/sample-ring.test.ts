@@ -23,8 +23,8 @@ describe("SampleRing", () => {
 		expect(ring.value(0)).toBe(2000 - 256);
 	});
 
-	it("keeps times and values in order, however late samples arrive", () => {
-		fc.assert(
+	it("keeps times and values in order, however late samples arrive", async () => {
+		await fc.assert(
 			fc.property(fc.array(fc.nat(500), { minLength: 1, maxLength: 600 }), (times) => {
 				const ring = new SampleRing(1, true);
 				for (const time of times) ring.append(time, [0], [time * 2], 0);

@@ -106,8 +106,8 @@ describe("StreamBuffer", () => {
 		expect([stream.length, stream.gaps]).toEqual([5, []]);
 	});
 
-	it("joins seed and live frames without gap or overlap, however they are split", () => {
-		fc.assert(
+	it("joins seed and live frames without gap or overlap, however they are split", async () => {
+		await fc.assert(
 			fc.property(
 				fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 30 }),
 				fc.nat(8),

@@ -28,9 +28,9 @@ describe("tile order", () => {
 		expect(shown(moveTo(ORIGINAL, ids("abcde"), "b", "d"), "abcde")).toBe("acdbe");
 	});
 
-	it("matches a plain list for any sequence of moves, and is the default again after moving back", () => {
+	it("matches a plain list for any sequence of moves, and is the default again after moving back", async () => {
 		const sensor = fc.constantFrom(...ids("abcdefgh"));
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.array(fc.tuple(sensor, sensor), { maxLength: 12 }), (moves) => {
 				const list = ids("abcdefgh");
 				let layout = ORIGINAL;
@@ -79,12 +79,12 @@ describe("layout serialization", () => {
 		expect(writeLayout(layout).length).toBeLessThanOrEqual(5_010);
 	});
 
-	it("parses what it can from arbitrary text", () => {
+	it("parses what it can from arbitrary text", async () => {
 		expect(isDefaultLayout(readLayout("%$ ."))).toBe(true);
 		expect(readLayout("AAAAABBBBBAAAAACC.DDDDD..").placed).toEqual(["AAAAA", "BBBBB"]);
 		expect(readLayout("..AAAAABBBBBCCCCC").signals).toEqual(new Map([["AAAAA", "BBBBB"]]));
 		expect(readLayout("x".repeat(5_000_000)).placed).toHaveLength(1);
-		fc.assert(fc.property(fc.string(), (text) => void writeLayout(readLayout(text))));
+		await fc.assert(fc.property(fc.string(), (text) => void writeLayout(readLayout(text))));
 	});
 });
 

@@ -37,14 +37,14 @@ function written(
 const ids = { sensor_id: "s", attribute_id: "a" };
 
 describe("rows", () => {
-	it("have the same text whether they are written as bytes or as strings (property)", () => {
+	it("have the same text whether they are written as bytes or as strings (property)", async () => {
 		const types = CATALOGUE.filter(({ delivery, shape }) => delivery !== "latest" && shape !== "structured");
 		const decimal = fc
 			.tuple(fc.integer(), fc.integer({ min: -12, max: 8 }))
 			.map(([a, b]) => Number(`${a}e${b}`));
 		const values = fc.array(fc.oneof(fc.double(), decimal), { maxLength: 4 });
 		const { rows } = createCodecs(0);
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.constantFrom(...types), values, fc.nat(), ({ fields, shape, type }, numbers, ms) => {
 				const samples = numbers.map((x) =>
 					shape === "scalar" ? x : Float64Array.from(fields, (_, k) => x + k),

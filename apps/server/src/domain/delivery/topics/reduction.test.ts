@@ -93,12 +93,12 @@ describe("a reduction", () => {
 		}
 	});
 
-	it("contains the minimum and maximum of each complete column, in their original order (property)", () => {
+	it("contains the minimum and maximum of each complete column, in their original order (property)", async () => {
 		const sample = fc.record({
 			step: fc.integer({ min: 1, max: 40 }),
 			value: fc.integer({ min: -9, max: 9 }),
 		});
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.array(sample, { maxLength: 200 }), fc.nat({ max: 199 }), (samples, begin) => {
 				const source = attribute();
 				let reduction: Reduction | null = null;
@@ -233,7 +233,7 @@ describe("a viewer that displays time columns", () => {
 				count: fc.integer({ min: 1, max: 30 }),
 			});
 			await fc.assert(
-				fc.asyncProperty(fc.array(action, { maxLength: 100 }), async (actions) => {
+				fc.property(fc.array(action, { maxLength: 100 }), async (actions) => {
 					const bench = new DeliveryBench(1);
 					const full = bench.topic(0);
 					const { sink, viewer } = bench.viewer(encoding);

@@ -180,7 +180,7 @@ describe("the uplink limit", () => {
 			viewer: fc.integer({ min: 0, max: 2 }),
 			count: fc.integer({ min: 1, max: 10 }),
 		});
-		const property = fc.asyncProperty(fc.array(action, { maxLength: 40, size: "max" }), async (actions) => {
+		const property = fc.property(fc.array(action, { maxLength: 40, size: "max" }), async (actions) => {
 			const { append, bench, join, run, times } = rig(2_000);
 			const ends = [join([0, 1]), join([0, 1]), join([0, 1], "binary")];
 			for (const { count, viewer: index, what } of actions) {

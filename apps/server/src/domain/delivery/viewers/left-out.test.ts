@@ -115,7 +115,7 @@ describe("holes with viewers that pause and stall", () => {
 			count: fc.integer({ min: 1, max: 12 }),
 		});
 		await fc.assert(
-			fc.asyncProperty(fc.array(action, { maxLength: 80 }), async (actions) => {
+			fc.property(fc.array(action, { maxLength: 80 }), async (actions) => {
 				const bench = new DeliveryBench(2);
 				bench.pauses.setPaused(true, 0);
 				const next = [1_000, 1_000];

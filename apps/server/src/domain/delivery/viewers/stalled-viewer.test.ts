@@ -182,7 +182,7 @@ describe("a viewer whose socket is full", () => {
 			count: fc.integer({ min: 1, max: 12 }),
 		});
 		await fc.assert(
-			fc.asyncProperty(fc.array(action, { maxLength: 100 }), async (actions) => {
+			fc.property(fc.array(action, { maxLength: 100 }), async (actions) => {
 				const bench = new DeliveryBench(3);
 				const next = [1_000, 1_000, 1_000];
 				const append = (stream: number) => {

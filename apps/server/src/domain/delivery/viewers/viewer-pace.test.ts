@@ -187,14 +187,14 @@ describe("ViewerPace", () => {
 		expect(pace.isSilent(100_000)).toBe(false);
 	});
 
-	it("keeps its interval within bounds for any input (property)", () => {
+	it("keeps its interval within bounds for any input (property)", async () => {
 		const event = fc.record({
 			what: fc.constantFrom("sent", "acked", "step", "restart"),
 			wait: fc.integer({ min: 0, max: 4_000 }),
 			seq: fc.integer({ min: -5, max: 1_000 }),
 			held: fc.integer({ min: 0, max: 10_000 }),
 		});
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.array(event, { maxLength: 200 }), (events) => {
 				const pace = new ViewerPace();
 				let at = 0;

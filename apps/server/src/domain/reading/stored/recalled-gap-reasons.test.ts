@@ -39,7 +39,7 @@ it("gaps read from memory have the same reasons as in the stored history", async
 	let sensors = 0;
 	const seen = new Set<string | undefined>();
 	await fc.assert(
-		fc.asyncProperty(lives, async (life) => {
+		fc.property(lives, async (life) => {
 			sensors += 1;
 			const registry = new Registry<SensorRecord>();
 			const id = `recalled ${sensors}`;

@@ -110,7 +110,7 @@ describe("ControlLease", () => {
 		);
 		const step = fc.oneof(fc.tuple(action, person), fc.nat(CONSENT_MS * 1.5));
 		await fc.assert(
-			fc.asyncProperty(fc.array(step, { maxLength: 60 }), async (steps) => {
+			fc.property(fc.array(step, { maxLength: 60 }), async (steps) => {
 				const { clock, control } = lease();
 				for (const each of steps) {
 					const before = control.state;

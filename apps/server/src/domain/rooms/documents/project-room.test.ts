@@ -40,7 +40,7 @@ it("contains the metadata, the members and the sensors, but not the code", () =>
 	});
 });
 
-it("names a sensor only if everyone who can see the room may see it", () => {
+it("names a sensor only if everyone who can see the room may see it", async () => {
 	const rarely = fc.constantFrom(false, false, false, true);
 	const cases = fc.record({
 		details: fc.record({
@@ -69,6 +69,6 @@ it("names a sensor only if everyone who can see the room may see it", () => {
 		expect(readers.filter((id) => !may(user(id), "see", sensor))).toEqual([]);
 		expect(stop).toEqual({ isPaused: false, isHidden: false, leftAt: null });
 	});
-	fc.assert(property, { numRuns: 3_000 });
+	await fc.assert(property, { numRuns: 3_000 });
 	expect(named).toBeGreaterThan(10);
 });

@@ -82,7 +82,7 @@ describe("DeviceClock", () => {
 		expect(samples.map(({ time }) => time - NOW)).toEqual([-1_000, 400 * DAY_MS]);
 	});
 
-	it("keeps the dates of any backlog from a correct clock, and reports no offset (property)", () => {
+	it("keeps the dates of any backlog from a correct clock, and reports no offset (property)", async () => {
 		const backlog = fc.record({
 			ageMs: fc
 				.oneof(
@@ -96,7 +96,7 @@ describe("DeviceClock", () => {
 			isNewestFirst: fc.boolean(),
 			wasLive: fc.boolean(),
 		});
-		fc.assert(
+		await fc.assert(
 			fc.property(backlog, ({ ageMs, isNewestFirst, paceMs, stepMs, unitMs, wasLive }) => {
 				const clock = new DeviceClock();
 				if (wasLive) interpret(clock, every(1_000, 3, NOW - 3_000), 1_000, NOW - 3_000);
@@ -154,13 +154,13 @@ describe("DeviceClock", () => {
 		expect(interpret(clock, every(3_000, 5, WEEKS_MS), 3_000).slice(1)).toEqual(every(3_000, 4, 3_000));
 	});
 
-	it("follows an uptime through its third week, with drift and restarts of the server (property)", () => {
+	it("follows an uptime through its third week, with drift and restarts of the server (property)", async () => {
 		const board = fc.record({
 			ppm: fc.integer({ min: -500, max: 500 }),
 			stepMs: fc.constantFrom(10 * 60_000, HOUR_MS, 6 * HOUR_MS),
 			restarts: fc.uniqueArray(fc.integer({ min: 1, max: 30 })),
 		});
-		fc.assert(
+		await fc.assert(
 			fc.property(board, ({ ppm, restarts, stepMs }) => {
 				let clock = new DeviceClock();
 				// The days end before the counter looks like a date of the last month.

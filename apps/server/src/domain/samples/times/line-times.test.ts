@@ -40,11 +40,11 @@ const singles = (timestamp: number, values: readonly number[]): Points[] =>
 	values.map((value) => [[timestamp, value]]);
 
 describe("a point", () => {
-	it("has the last value that was written, across retries and restarts (property)", () => {
+	it("has the last value that was written, across retries and restarts (property)", async () => {
 		const point = fc.tuple(fc.nat(6), fc.nat(2));
 		const request = fc.uniqueArray(point, { minLength: 1, selector: ([step]) => step });
 		const steps = fc.array(fc.tuple(request, fc.constantFrom("once", "twice", "after a restart")));
-		fc.assert(
+		await fc.assert(
 			fc.property(
 				steps,
 				fc.constantFrom(1, 1_000, HOUR_MS),
@@ -140,9 +140,9 @@ const WRAPPING_LOOPS: [number[], number][] = [
 describe("a retried request of line protocol", () => {
 	it.each(Object.keys(STAMPS))(
 		"stores each point of a loop once, with the precision %s (property)",
-		(unit) => {
+		async (unit) => {
 			const steps = fc.array(fc.constantFrom(1, 2, 4, 9, 40), { minLength: 1, maxLength: 7 });
-			fc.assert(
+			await fc.assert(
 				fc.property(steps, fc.nat(999), (stepsUs, phaseUs) => {
 					let us = 0;
 					const points = Array.from({ length: 1_500 }, (_, k) => {

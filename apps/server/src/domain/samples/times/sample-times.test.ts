@@ -96,13 +96,13 @@ describe("samples with the same timestamp", () => {
 		expect(belt.attribute.intervalMs).toBeCloseTo(10, 1);
 	});
 
-	it("do not move the other samples of a slow logger that repeats a timestamp now and then", () => {
+	it("do not move the other samples of a slow logger that repeats a timestamp now and then", async () => {
 		// A single row follows each repetition.
 		const entry = fc.record({
 			rows: fc.integer({ min: 1, max: 4 }),
 			gapsS: fc.tuple(fc.integer({ min: 3, max: 3_600 }), fc.integer({ min: 3, max: 3_600 })),
 		});
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.array(entry, { maxLength: 40 }), fc.boolean(), (entries, isUpload) => {
 				const stamps: number[] = [];
 				let now = 0;
@@ -256,16 +256,16 @@ describe("samples with fractional timestamps", () => {
 		expect(muscle.times).toEqual(Array.from({ length: 200 }, (_, k) => k / 2));
 	});
 
-	it("stay distinct and within a millisecond, for any signal, rate and order of messages (property)", () => {
+	it("stay distinct and within a millisecond, for any signal, rate and order of messages (property)", async () => {
 		const gaps = fc.array(fc.constantFrom(0.01, 0.125, 0.25, 0.7, 1, 1.3, 7), {
 			minLength: 2,
 			maxLength: 60,
 		});
-		fc.assert(
+		await fc.assert(
 			fc.property(
 				gaps,
 				fc.integer({ min: 1, max: 9 }),
-				fc.infiniteStream(fc.nat()),
+				fc.iterator(fc.nat(), { minLength: Number.POSITIVE_INFINITY }),
 				fc.boolean(),
 				(gaps, size, random, rounds) => {
 					const sent = gaps.map((_, k) => [gaps.slice(0, k + 1).reduce((a, b) => a + b, 0.25), k] as const);
@@ -319,22 +319,25 @@ describe("numbered batches that resume after a restart", () => {
 	it.each([
 		["bursts within a millisecond", [0.125, 0.25, 0.5, 1, 7, 40]],
 		["a coarse clock", [0, 0, 0, 100]],
-	])("give no sample the time of a stored one, wherever the restart divides %s (property)", (_, gapsMs) => {
-		const gaps = fc.array(fc.constantFrom(...gapsMs), { minLength: 2, maxLength: 30 });
-		const sizes = fc.integer({ min: 1, max: 9 });
-		const property = fc.property(gaps, sizes, fc.nat(), fc.boolean(), (gaps, size, cut, rounds) => {
-			const sent = gaps.map((_, k) => [gaps.slice(0, k + 1).reduce((a, b) => a + b), k] as const);
-			const messages = [...Map.groupBy(sent, (_, k) => Math.floor(k / size)).values()];
-			const times: (number | null)[] = [];
-			let level = resumed(times, rounds);
-			for (const [index, message] of messages.entries()) {
-				if (index === cut % messages.length) level = resumed(times, rounds);
-				times.push(...level.frame(2_000, message));
-			}
-			expect(new Set(times).size).toBe(sent.length);
-		});
-		fc.assert(property, { numRuns: 2_000 });
-	});
+	])(
+		"give no sample the time of a stored one, wherever the restart divides %s (property)",
+		async (_, gapsMs) => {
+			const gaps = fc.array(fc.constantFrom(...gapsMs), { minLength: 2, maxLength: 30 });
+			const sizes = fc.integer({ min: 1, max: 9 });
+			const property = fc.property(gaps, sizes, fc.nat(), fc.boolean(), (gaps, size, cut, rounds) => {
+				const sent = gaps.map((_, k) => [gaps.slice(0, k + 1).reduce((a, b) => a + b), k] as const);
+				const messages = [...Map.groupBy(sent, (_, k) => Math.floor(k / size)).values()];
+				const times: (number | null)[] = [];
+				let level = resumed(times, rounds);
+				for (const [index, message] of messages.entries()) {
+					if (index === cut % messages.length) level = resumed(times, rounds);
+					times.push(...level.frame(2_000, message));
+				}
+				expect(new Set(times).size).toBe(sent.length);
+			});
+			await fc.assert(property, { numRuns: 2_000 });
+		},
+	);
 
 	it("keep the times of samples that follow the stored ones", () => {
 		const sent = [1.5, 7, 9.5].map((time) => [time, time] as const);

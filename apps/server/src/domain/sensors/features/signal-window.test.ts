@@ -43,9 +43,9 @@ describe("SignalWindow", () => {
 		expect(Math.abs(emitted.at(-1)![3])).toBeCloseTo(5, 1);
 	});
 
-	it("weights the last four seconds by a raised cosine", () => {
+	it("weights the last four seconds by a raised cosine", async () => {
 		const sample = fc.double({ min: -50, max: 50, noNaN: true });
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.array(sample, { minLength: 400, maxLength: 400 }), (xs) => {
 				const emitted = features([...xs.map((x, i) => [i * 10, x] as const), [4_000, 0]]);
 				const weight = (i: number) => 1 - Math.cos((2 * Math.PI * (Math.floor(i / 10) + 0.5)) / 40);

@@ -98,7 +98,7 @@ it(
 	async () => {
 		const { placeBlock } = SampleTimes.prototype;
 		await fc.assert(
-			fc.asyncProperty(story, async (told) => {
+			fc.property(story, async (told) => {
 				const inBlocks = await play(told);
 				SampleTimes.prototype.placeBlock = () => false;
 				const single = await play(told).finally(() => Object.assign(SampleTimes.prototype, { placeBlock }));

@@ -55,22 +55,18 @@ const value = fc.oneof(
 describe("all ingestion paths store the same value", () => {
 	it("for every kind of attribute, unit and marker (property)", async () => {
 		await fc.assert(
-			fc.asyncProperty(
-				attribute,
-				fc.array(value, { minLength: 1, maxLength: 6 }),
-				async (declared, values) => {
-					const { join, stored } = await liveSensors();
-					const found: Record<string, unknown[]> = {};
-					for (const [way, send] of Object.entries(WAYS)) {
-						const record = await join(way, new TestDevice(), readAttributes({ x: declared }));
-						stored.length = 0;
-						for (const [index, each] of values.entries()) send(record.sensor!, each, 1_000 * (index + 1));
-						found[way] = stored.map(([, , sample]) => sample);
-					}
-					const [first] = Object.values(found);
-					expect(found).toEqual(Object.fromEntries(Object.keys(WAYS).map((way) => [way, first])));
-				},
-			),
+			fc.property(attribute, fc.array(value, { minLength: 1, maxLength: 6 }), async (declared, values) => {
+				const { join, stored } = await liveSensors();
+				const found: Record<string, unknown[]> = {};
+				for (const [way, send] of Object.entries(WAYS)) {
+					const record = await join(way, new TestDevice(), readAttributes({ x: declared }));
+					stored.length = 0;
+					for (const [index, each] of values.entries()) send(record.sensor!, each, 1_000 * (index + 1));
+					found[way] = stored.map(([, , sample]) => sample);
+				}
+				const [first] = Object.values(found);
+				expect(found).toEqual(Object.fromEntries(Object.keys(WAYS).map((way) => [way, first])));
+			}),
 			{ numRuns: RUNS },
 		);
 	});
@@ -82,7 +78,7 @@ describe("all ingestion paths store the same value", () => {
 		const numbers = fc.array(value, { minLength: COMPONENTS.length, maxLength: COMPONENTS.length });
 		const units = fc.constantFrom(undefined, "g", "°/s", "rad");
 		await fc.assert(
-			fc.asyncProperty(fc.constantFrom(...types), units, numbers, async ({ fields, type }, unit, values) => {
+			fc.property(fc.constantFrom(...types), units, numbers, async ({ fields, type }, unit, values) => {
 				const { join, stored } = await liveSensors();
 				const { sensor } = await join(
 					"s",

@@ -169,7 +169,7 @@ it("rejects forged, expired, revoked and corrupt tickets, and refuses their conn
 		},
 		{ requiredKeys: [] },
 	);
-	fc.assert(
+	await fc.assert(
 		fc.property(changes, fc.boolean(), (change, isResigned) => {
 			const forged = { ...good, ...change } as RoomTicket;
 			if (isDeepStrictEqual(forged, good)) return;

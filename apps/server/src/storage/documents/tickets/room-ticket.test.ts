@@ -56,7 +56,7 @@ it("rejects a ticket that was modified or signed by another node", () => {
 	expect(readTicket(encodeTicket(signTicket(FIELDS, other!)))).toBeUndefined();
 });
 
-it("rejects any other text or object without throwing", () => {
+it("rejects any other text or object without throwing", async () => {
 	const text = encodeTicket(writing);
 	const damaged = fc
 		.tuple(fc.nat(text.length - 1), fc.string({ minLength: 1, maxLength: 3 }))
@@ -64,7 +64,7 @@ it("rejects any other text or object without throwing", () => {
 	const altered = fc
 		.tuple(fc.constantFrom(...Object.keys(writing)), fc.jsonValue())
 		.map(([key, value]) => encoded({ ...writing, [key]: value }));
-	fc.assert(
+	await fc.assert(
 		fc.property(fc.oneof(damaged, altered, fc.string(), fc.object().map(encoded)), (given) => {
 			const read = readTicket(given);
 			// A modified text may decode to the same ticket, for example if only its padding bits differ.

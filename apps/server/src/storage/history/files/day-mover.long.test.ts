@@ -366,7 +366,7 @@ it("finds the edges of a range and a vector's spikes in chunks, summaries and fi
 		await checkEdges(0, TODAY - 1);
 		await checkEdges(OLD + 55 * MINUTE + 10, OLD + 55 * MINUTE + 300);
 		await fc.assert(
-			fc.asyncProperty(minutes, minutes, (a, b) => checkEdges(OLD + Math.min(a, b), OLD + Math.max(a, b))),
+			fc.property(minutes, minutes, (a, b) => checkEdges(OLD + Math.min(a, b), OLD + Math.max(a, b))),
 			{ numRuns: 15 },
 		);
 	}

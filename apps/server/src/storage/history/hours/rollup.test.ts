@@ -81,7 +81,7 @@ function samplesOf(chunks: readonly HourChunk[], stride: number): [number, numbe
 describe("rollups of an hour", () => {
 	it.each([1, 3])("match the statistics of the samples in each window (stride %i)", async (stride) => {
 		await fc.assert(
-			fc.asyncProperty(chunksOf(stride), async (drawn) => {
+			fc.property(chunksOf(stride), async (drawn) => {
 				const chunks = toChunks(drawn);
 				const samples = samplesOf(chunks, stride);
 				for (const rollup of await summariseHour({ ...SERIES, stride }, HOUR, chunks)) {
@@ -155,7 +155,7 @@ describe("merging the chunks of an hour", () => {
 		"produces exactly the samples of the chunks, with each timestamp once (stride %i)",
 		async (stride) => {
 			await fc.assert(
-				fc.asyncProperty(chunksOf(stride), async (drawn) => {
+				fc.property(chunksOf(stride), async (drawn) => {
 					const chunks = toChunks(drawn);
 					const merged = await mergeChunks(chunks);
 					fc.pre(merged !== undefined);

@@ -120,7 +120,7 @@ describe("packed rows in the database", () => {
 	it("read exactly as rows of arrays do", async () => {
 		let packedRows = 0;
 		await fc.assert(
-			fc.asyncProperty(chunks, async ({ bits, clockSetMs, dt, stride, values }) => {
+			fc.property(chunks, async ({ bits, clockSetMs, dt, stride, values }) => {
 				const chunk = [T0, dt, dt.length, values, stride, bits, { ...STAMP, clockSetMs }];
 				const packed = encodePackedRow(...chunk);
 				packedRows += Number(isPackedRow(packed));
@@ -133,9 +133,9 @@ describe("packed rows in the database", () => {
 	});
 });
 
-it("restores every number bit for bit", () => {
+it("restores every number bit for bit", async () => {
 	const cases = fc.tuple(fc.integer({ min: 16, max: 300 }).chain(numbers), fc.constantFrom(32, 64));
-	fc.assert(
+	await fc.assert(
 		fc.property(cases, ([values, bits]) => {
 			const packed = packValues(values, values.length, bits);
 			fc.pre(packed !== undefined);
@@ -147,11 +147,11 @@ it("restores every number bit for bit", () => {
 	);
 });
 
-it("restores codes of every width, also from their differences", () => {
+it("restores codes of every width, also from their differences", async () => {
 	const cases = fc
 		.integer({ min: 1, max: 24 })
 		.chain((bits) => fc.tuple(fc.constant(bits), fc.array(fc.nat(2 ** bits - 1))));
-	fc.assert(
+	await fc.assert(
 		fc.property(cases, ([bits, codes]) => {
 			const varbit = encodeCodes(codes, codes.length, bits);
 			expect(fromDifferences(toDifferences(varbit, bits), bits)).toEqual(varbit);

@@ -119,7 +119,7 @@ describe("HistoryReader", () => {
 		const starts = fc.integer({ min: T - 100, max: T + 10_000 });
 		const ends = fc.integer({ min: T + 20_000, max: T + 50_000 });
 		await fc.assert(
-			fc.asyncProperty(starts, ends, fc.integer({ min: 20, max: 200 }), async (from, to, maxPoints) => {
+			fc.property(starts, ends, fc.integer({ min: 20, max: 200 }), async (from, to, maxPoints) => {
 				const collector = new MinMaxCollector({ from, to, maxPoints });
 				const inside = [...samples].filter(([time]) => time >= from && time <= to);
 				for (const [time, value] of inside) collector.add(time, [value], 0);

@@ -18,8 +18,8 @@ const series = fc
 	});
 
 describe("MinMaxCollector", () => {
-	it("matches min/max decimation of the entire series", () => {
-		fc.assert(
+	it("matches min/max decimation of the entire series", async () => {
+		await fc.assert(
 			fc.property(series, fc.integer({ min: 2, max: 60 }), (samples, maxPoints) => {
 				const from = samples[0]!.t;
 				const to = samples.at(-1)!.t;

@@ -10,10 +10,10 @@ const step = fc.constantFrom(1 / 1_024, 1, 4, 4, 4, GAP_MS, GAP_MS + 0.5, 200);
 const value = fc.constantFrom(0, -0, 1, 2, -1, Number.NaN, Number.NaN, Number.POSITIVE_INFINITY);
 const chunk = fc.array(fc.tuple(step, value, value), { minLength: 1, maxLength: 40, size: "max" });
 
-it("returns the same result for whole chunks as for their single samples", () => {
+it("returns the same result for whole chunks as for their single samples", async () => {
 	const kinds = fc.constantFrom("scalar", "decimated", "vector");
 	const maxPoints = fc.integer({ min: 2, max: 60 });
-	fc.assert(
+	await fc.assert(
 		fc.property(fc.array(chunk, { minLength: 1 }), kinds, maxPoints, (given, kind, maxPoints) => {
 			const stride = kind === "vector" ? 2 : 1;
 			let time = START;

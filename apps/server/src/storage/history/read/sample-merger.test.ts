@@ -14,8 +14,8 @@ const chunks = fc.array(
 );
 
 describe("SampleMerger", () => {
-	it("emits each timestamp once, in order, with the last value written", () => {
-		fc.assert(
+	it("emits each timestamp once, in order, with the last value written", async () => {
+		await fc.assert(
 			fc.property(chunks, (written) => {
 				let value = 0;
 				const stored: TimedValues<number[]>[] = written.map(({ t0, dt }, seq) => {

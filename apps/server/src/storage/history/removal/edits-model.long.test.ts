@@ -226,7 +226,7 @@ it("changes exactly the samples of each edit and undo, or refuses and changes no
 	timeout: RUNS * 30_000,
 }, async () => {
 	const outcomes = { done: 0, refused: 0 };
-	const property = fc.asyncProperty(steps, async (all) => {
+	const property = fc.property(steps, async (all) => {
 		const model = new Model();
 		await model.send({ fromMs: START, toMs: START + 12 * STEP_MS });
 		let exactTimes = new Map<number, number>();

@@ -71,7 +71,7 @@ describe("binary COPY rows", () => {
 
 	it("preserve the numbers, vectors and timestamps of any chunk", async () => {
 		await fc.assert(
-			fc.asyncProperty(numericChunk, async ({ t0, dt, values, stride, bits }) => {
+			fc.property(numericChunk, async ({ t0, dt, values, stride, bits }) => {
 				const row = encodeNumericRow(
 					t0,
 					Int32Array.from(dt),
@@ -112,7 +112,7 @@ describe("binary COPY rows", () => {
 
 	it("preserve the structured values of any chunk, replacing characters that jsonb cannot store", async () => {
 		await fc.assert(
-			fc.asyncProperty(jsonChunk, async ({ t0, dt, values }) => {
+			fc.property(jsonChunk, async ({ t0, dt, values }) => {
 				const row = encodeJsonRow(t0, Int32Array.from(dt), dt.length, values.map(toJsonbText));
 				const read = await roundTrip(row);
 				expect([read.t0, Array.from(read.dt)]).toEqual([t0, dt]);

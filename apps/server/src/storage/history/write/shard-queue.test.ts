@@ -58,7 +58,7 @@ describe("ShardQueue", () => {
 		expect(queue.depth).toBe(10 * HISTORY.chunkSamples + 1 + 2 - queue.dropped);
 	});
 
-	it("gets the same rows from blocks as from single samples", () => {
+	it("gets the same rows from blocks as from single samples", async () => {
 		const block = fc.array(fc.tuple(fc.constantFrom(1, 4, 4, 5, 900), fc.float({ noNaN: true })), {
 			minLength: 1,
 			maxLength: 700,
@@ -66,7 +66,7 @@ describe("ShardQueue", () => {
 		});
 		// The start lies shortly before a full hour, where a chunk ends.
 		const start = fc.integer({ min: 3_500_000, max: 3_600_000 });
-		fc.assert(
+		await fc.assert(
 			fc.property(start, fc.array(block, { minLength: 1 }), (start, blocks) => {
 				const queues = [new ShardQueue(report), new ShardQueue(report)];
 				const [whole, single] = queues.map((queue) => sensorOn(queue).series(waveform));

@@ -107,19 +107,15 @@ it("keeps working whatever a client sends", async () => {
 	await a.prove();
 	await b.prove();
 	await fc.assert(
-		fc.asyncProperty(
-			fc.uint8Array({ minLength: 0, maxLength: 120 }),
-			fc.boolean(),
-			async (bytes, isProven) => {
-				const hostile = isProven ? a : new TestClient();
-				if (!isProven) await hostile.next();
-				hostile.socket.send(bytes);
-				hostile.socket.send(Buffer.concat([Buffer.from([1]), bytes, Buffer.alloc(97)]));
-				if (!isProven) await once(hostile.socket, "close");
-				a.send(RELAY_FRAME.datagram, b.id, Buffer.from("still here"));
-				while (!(await b.next()).toString().endsWith("still here"));
-			},
-		),
+		fc.property(fc.uint8Array({ minLength: 0, maxLength: 120 }), fc.boolean(), async (bytes, isProven) => {
+			const hostile = isProven ? a : new TestClient();
+			if (!isProven) await hostile.next();
+			hostile.socket.send(bytes);
+			hostile.socket.send(Buffer.concat([Buffer.from([1]), bytes, Buffer.alloc(97)]));
+			if (!isProven) await once(hostile.socket, "close");
+			a.send(RELAY_FRAME.datagram, b.id, Buffer.from("still here"));
+			while (!(await b.next()).toString().endsWith("still here"));
+		}),
 		{ numRuns: 100 },
 	);
 });

@@ -91,10 +91,10 @@ describe("BatchScanner", () => {
 		expect(agree(frame(`[${Array(STEP_SAMPLES + 1).fill(row("1"))}]`))).toBe(false);
 	});
 
-	it("scans rows of one shape as a column, and agrees with JSON.parse if one byte differs (property)", () => {
+	it("scans rows of one shape as a column, and agrees with JSON.parse if one byte differs (property)", async () => {
 		const order = fc.shuffledSubarray([0, 1, 2], { minLength: 3 });
 		const byte = fc.constantFrom(...'09.-e,:}]"x ');
-		fc.assert(
+		await fc.assert(
 			fc.property(
 				order,
 				fc.array(number, { minLength: 4 }),
@@ -119,7 +119,7 @@ describe("BatchScanner", () => {
 		);
 	});
 
-	it("accepts intact frames, and agrees with JSON.parse on them and on damaged ones (property)", () => {
+	it("accepts intact frames, and agrees with JSON.parse on them and on damaged ones (property)", async () => {
 		const triple = fc.tuple(number, number, number);
 		const value = fc.oneof(
 			number,
@@ -138,7 +138,7 @@ describe("BatchScanner", () => {
 		);
 		const damage = fc.tuple(fc.noBias(fc.nat()), fc.nat(2), fc.constantFrom("", ...'019.-+eE,:"[]{}xy \\'));
 		const ref = fc.constantFrom("null", "7", '"7"', '"ü"');
-		fc.assert(
+		await fc.assert(
 			fc.property(fc.oneof(list, numbered), ref, fc.array(damage), (payload, sentRef, damages) => {
 				const text = frame(payload, sentRef);
 				expect(agree(text)).toBe(true);

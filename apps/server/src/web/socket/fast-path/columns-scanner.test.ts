@@ -119,7 +119,7 @@ describe("ColumnsScanner", () => {
 		expect(agree(frame(`${many(LIMITS.batchMeasurements)},"ecg":{"dt":1,"v":[1]}`))).toBe(false);
 	});
 
-	it("agrees with the decoder on intact and damaged frames (property)", () => {
+	it("agrees with the decoder on intact and damaged frames (property)", async () => {
 		const number = fc.oneof(
 			fc.double({ noNaN: true }).map((x) => JSON.stringify(x)),
 			fc.integer({ min: -5, max: 3_000 }).map(String),
@@ -135,7 +135,7 @@ describe("ColumnsScanner", () => {
 			what: fc.constantFrom("replace", "insert", "delete"),
 		});
 		let accepted = 0;
-		fc.assert(
+		await fc.assert(
 			fc.property(
 				fc.array(column, { maxLength: 3 }),
 				fc.array(damage, { maxLength: 2 }),

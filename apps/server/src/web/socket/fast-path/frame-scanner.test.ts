@@ -96,7 +96,7 @@ describe("FrameScanner", () => {
 		expect(agree(frame("1").replace('["4"', "[44"), keysFor(4))).toBe(false);
 	});
 
-	it("agrees with JSON.parse on any number it accepts (property)", () => {
+	it("agrees with JSON.parse on any number it accepts (property)", async () => {
 		const digits = fc.string({ unit: fc.constantFrom(..."0123456789.-eE+"), maxLength: 18 });
 		const number = fc.oneof(
 			digits,
@@ -106,19 +106,19 @@ describe("FrameScanner", () => {
 				.tuple(fc.integer({ min: -99_999, max: 99_999 }), fc.integer({ min: 0, max: 9_999 }))
 				.map(([a, b]) => `${a}.${b}`),
 		);
-		fc.assert(
+		await fc.assert(
 			fc.property(number, number, (payload, timestamp) => void agree(frame(payload, timestamp))),
 			{ numRuns: RUNS },
 		);
 	});
 
-	it("agrees with the decoder on damaged frames (property)", () => {
+	it("agrees with the decoder on damaged frames (property)", async () => {
 		const damage = fc.record({
 			at: fc.nat(),
 			byte: fc.integer({ min: 0, max: 255 }),
 			what: fc.constantFrom("replace", "insert", "delete"),
 		});
-		fc.assert(
+		await fc.assert(
 			fc.property(
 				fc.constantFrom("1", "-0.5", "123.456"),
 				fc.array(damage, { maxLength: 3 }),

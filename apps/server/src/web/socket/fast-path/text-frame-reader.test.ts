@@ -92,7 +92,7 @@ describe("TextFrameReader", () => {
 		expect(read(join(...bodies.map(text)))).toEqual(bodies);
 	});
 
-	it("passes on every byte once and in order, however the input is split (property)", () => {
+	it("passes on every byte once and in order, however the input is split (property)", async () => {
 		const body = fc.oneof(
 			fc.string({ unit: "grapheme", maxLength: 40 }).map((each) => Buffer.from(each)),
 			fc.constantFrom(125, 126, 300).map((length) => Buffer.alloc(length, 0x61)),
@@ -102,7 +102,7 @@ describe("TextFrameReader", () => {
 			body,
 			masked: fc.constant(true),
 		});
-		fc.assert(
+		await fc.assert(
 			fc.property(
 				fc.array(frame, { maxLength: 12 }),
 				fc.array(fc.nat(), { maxLength: 6 }),

@@ -24,9 +24,9 @@ it("draws corners, and a value in a window without samples", () => {
 	expect(draw(shifted(held([900]), 5_000), 5_950, 7_000)).toMatchObject({ x: [5_900, 6_000], ys: [[0, 0]] });
 });
 
-it("draws the value that the cursor reads, also around outages", () => {
+it("draws the value that the cursor reads, also around outages", async () => {
 	const tens = fc.integer({ min: 0, max: 99 }).map((ten) => 10 * ten);
-	fc.assert(
+	await fc.assert(
 		fc.property(fc.uniqueArray(tens, { minLength: 1 }), tens, (times, from) => {
 			times.sort((a, b) => a - b);
 			const to = Math.min(from + 50, ...times.filter((time) => time > from));

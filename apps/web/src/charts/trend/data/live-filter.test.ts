@@ -49,9 +49,9 @@ function setUp(applied = APPLIED) {
 	return { buffer, receive, expectStoredFrom };
 }
 
-it("equals a later read in each field, for any batches", () => {
+it("equals a later read in each field, for any batches", async () => {
 	const cuts = fc.uniqueArray(fc.integer({ min: 101, max: COUNT - 1 }));
-	fc.assert(
+	await fc.assert(
 		fc.property(cuts, (inner) => {
 			const { receive, expectStoredFrom } = setUp();
 			const edges = [100, ...inner.toSorted((a, b) => a - b), COUNT];

@@ -128,9 +128,9 @@ describe("trendData", () => {
 		expect(data.ys[0]).toEqual([1, null, 3]);
 	});
 
-	it("preserves extremes and time order, with at most two points per pixel", () => {
+	it("preserves extremes and time order, with at most two points per pixel", async () => {
 		const values = fc.array(fc.double({ min: -5, max: 5, noNaN: true }), { minLength: 600, maxLength: 3000 });
-		fc.assert(
+		await fc.assert(
 			fc.property(values, fc.integer({ min: 5, max: 50 }), (signal, pixelMs) => {
 				const times = signal.map((_, index) => index);
 				const data = trendData([segment(times, signal, 3)], {

@@ -71,7 +71,7 @@ describe("BeltSource", () => {
 	it("records each beat once, whichever steps of connecting fail or drop the link", async () => {
 		const faults = fc.array(fc.tuple(fc.nat(12), fc.constantFrom("drop", "fail")), { maxLength: 4 });
 		await fc.assert(
-			fc.asyncProperty(faults, async (entries) => {
+			fc.property(faults, async (entries) => {
 				const belt = new TestBelt("heart_rate", POLAR_UUIDS.service);
 				const faultAt = new Map(entries);
 				let step = 0;
@@ -277,7 +277,7 @@ describe("BeltSource", () => {
 				[3, ...new Array<number>(9).fill(0)],
 				new Array<number>(10).fill(0),
 			);
-			fc.assert(
+			await fc.assert(
 				fc.property(header, fc.uint8Array({ maxLength: 70, size: "max" }), (start, rest) => {
 					for (const id of [uuids.data, uuids.commands]) belt.notify(id, [...start, ...rest]);
 					const numbers = browser.records.splice(0).flatMap(([, value, time]) => [value, time]);

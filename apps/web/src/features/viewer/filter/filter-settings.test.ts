@@ -3,14 +3,14 @@ import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { cleanEeg, expressionOf, settingsOf } from "./filter-settings.ts";
 
-it("reads the settings that it writes", () => {
+it("reads the settings that it writes", async () => {
 	const settings = fc.record({
 		highpass: fc.constantFrom("", "0.05", "8"),
 		notch: fc.constantFrom("", "50", "50 60"),
 		lowpass: fc.constantFrom("", "0.5", "100"),
 		mean: fc.constantFrom("", "20ms", "1min"),
 	});
-	fc.assert(fc.property(settings, (each) => void expect(settingsOf(expressionOf(each))).toEqual(each)));
+	await fc.assert(fc.property(settings, (each) => void expect(settingsOf(expressionOf(each))).toEqual(each)));
 });
 
 it.each([

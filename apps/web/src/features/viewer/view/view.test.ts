@@ -49,11 +49,11 @@ it.each([
 	expect(writeLanes(change(readLanes("a|b;min=0,c,d", "s")), "s")).toBe(expected);
 });
 
-it("reads the lanes that it writes, whatever characters the IDs have", () => {
+it("reads the lanes that it writes, whatever characters the IDs have", async () => {
 	const id = fc.string({ unit: fc.constantFrom(..."a/|,;%=+ é"), minLength: 1, maxLength: 3 });
 	const keys = fc.uniqueArray(fc.record({ sensorId: id, attributeId: id }).map(signalKey));
 	const limit = fc.option(fc.double({ noNaN: true, noDefaultInfinity: true }).map((value) => value + 0));
-	fc.assert(
+	await fc.assert(
 		fc.property(
 			keys,
 			id,

@@ -70,8 +70,8 @@ it("a file is overdue two seconds after its end, while it plays", () => {
 });
 
 describe("Follower", () => {
-	it("syncs any player to within 300 ms in 10 s and stays in sync without further seeks", () => {
-		fc.assert(
+	it("syncs any player to within 300 ms in 10 s and stays in sync without further seeks", async () => {
+		await fc.assert(
 			fc.property(
 				fc.integer({ min: 0, max: 600 }),
 				fc.double({ min: 0.999, max: 1.001, noNaN: true }),
