@@ -1,4 +1,6 @@
 // The polyfills come first, because other modules use them while they load.
+import { watchInvalidFields } from "./ui/action/field-problems.ts";
+import { watchDoubleClicks } from "./ui/action/trigger.ts";
 import { loadPolyfills } from "./ui/polyfills.ts";
 import "@fontsource-variable/inter/wght.css";
 import "./app.css";
@@ -9,6 +11,8 @@ import { language } from "./stores/account/language.svelte.ts";
 import { loadTranslations, setLanguage } from "./text/says.svelte.ts";
 
 setLanguage(language);
+watchDoubleClicks();
+watchInvalidFields();
 // The token stays valid after a sign-out, so the server would not close the sockets of this tab.
 onAccessTokenRemoved(() => location.reload());
 // Safari can fail to import a module that has a top-level `await`.

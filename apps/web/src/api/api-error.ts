@@ -1,4 +1,5 @@
 import { SensoctoError } from "@sensocto/protocol";
+import { type Limits, limitText } from "../ui/action/validity-text.ts";
 import { errorText } from "./error-text.ts";
 
 /** An error in a scenario file, with its 1-based line and column and its path in the document. */
@@ -25,6 +26,8 @@ export class ApiError extends Error {
 	readonly status: number;
 	readonly details: unknown;
 	readonly problems: readonly ScenarioProblem[];
+	/** A sentence for each invalid field of the request, by its name. */
+	readonly fields: ReadonlyMap<string, string>;
 
 	constructor(code: string, status: number, message: string, body: ErrorBody = {}, cause?: unknown) {
 		super(message, { cause });
@@ -32,6 +35,7 @@ export class ApiError extends Error {
 		this.code = code;
 		this.status = status;
 		this.details = body.details;
+		this.fields = fieldsOf(body);
 		this.problems =
 			problemsOf(body.problems) ?? problemsOf((body.details as ErrorBody | undefined)?.problems) ?? [];
 	}
@@ -47,6 +51,8 @@ export class ApiError extends Error {
 	static fromResponse(status: number, text: string): ApiError {
 		const body = parseBody(text);
 		const code = typeof body.error === "string" ? body.error : `http_${status}`;
+		const [invalid] = fieldsOf(body);
+		if (invalid) return new ApiError(code, status, invalidFieldText(...invalid), body);
 		const message =
 			typeof body.message === "string" ? errorText(code, body.details, body.message) : messageFor(status);
 		return new ApiError(code, status, message, body);
@@ -63,6 +69,17 @@ export class ApiError extends Error {
 					: String(thrown);
 		return new ApiError("unexpected", 0, message, {}, thrown);
 	}
+}
+
+/** Replaces the validator's messages, which are English and meant for programmers. */
+function fieldsOf({ details, error }: ErrorBody): Map<string, string> {
+	const issues = error === "invalid_request" && Array.isArray(details) ? details : [];
+	return new Map(issues.map((issue: Limits & { field: string }) => [issue.field, limitText(issue)]));
+}
+
+function invalidFieldText(field: string, sentence: string): string {
+	if (field === "request") return "These values do not work together. Check them and try again.";
+	return `Check “${field.replaceAll("/", " › ").replaceAll("_", " ")}”. ${sentence}`;
 }
 
 /** Extracts the problems of a rejected scenario, which are either in the response body or in its details. */

@@ -53,9 +53,10 @@ export function answer(error: FastifyError, request: FastifyRequest, reply: Fast
 		return reply.code(unavailable.status).send(unavailable.toJSON());
 	}
 	if (hasZodFastifySchemaValidationErrors(error)) {
-		const details = error.validation.map(({ instancePath, message }) => ({
+		const details = error.validation.map(({ instancePath, message, params }) => ({
 			field: instancePath.replace(/^\//, "") || "request",
 			message,
+			...limitOf(params),
 		}));
 		const message = details.map((detail) => `${detail.field}: ${detail.message}`).join("; ");
 		return reply.code(422).send({ error: "invalid_request", message, details });
@@ -74,6 +75,12 @@ export function answer(error: FastifyError, request: FastifyRequest, reply: Fast
 				: error.message,
 		errors: { detail: STATUS_CODES[status] ?? "Error" },
 	});
+}
+
+/** Returns the inclusive limit that a number or a text has broken, so that a client can write its own message. */
+function limitOf({ inclusive, maximum, minimum, origin }: Record<string, unknown>): object {
+	if (origin === "string") return { min_length: minimum, max_length: maximum };
+	return inclusive === true && (origin === "number" || origin === "int") ? { minimum, maximum } : {};
 }
 
 /** Maps the status of a Fastify error or internal failure to an error code. */

@@ -51,7 +51,7 @@ const here = $derived(
 const intervals = $derived(beats.rr_ms.filter((each) => each !== null));
 
 $effect(() => {
-	void attempt.run(async () => {
+	void attempt.load(async () => {
 		if ((await sensorApi.access(sensorId)).may_change) corrections = await api.corrections();
 	});
 });
@@ -59,7 +59,7 @@ $effect(() => {
 $effect(() => {
 	if (!hasWaveform) return;
 	const fromMs = stripMs;
-	void attempt.run(async () => {
+	void attempt.load(async () => {
 		const { dt, t0, v } = await readHistory({
 			sensorId,
 			attributeId,
@@ -108,16 +108,16 @@ function onkeydown(event: KeyboardEvent): void {
 	moveTo(event.shiftKey ? cursor + 50 * step : times[closest + (isOnBeat ? step : 0)]);
 }
 
-const change = (request: Promise<unknown>): Promise<void> =>
+const change = (request: () => Promise<unknown>): Promise<void> =>
 	attempt.run(async () => {
-		await request;
+		await request();
 		rangeStart = undefined;
 		corrections = await api.corrections();
 		onchange();
 	});
 
 const correct = (kind: BeatCorrection["kind"], ms: number, other = ms): Promise<void> =>
-	change(api.correct({ kind, from: Math.min(ms, other), to: Math.max(ms, other) }));
+	change(() => api.correct({ kind, from: Math.min(ms, other), to: Math.max(ms, other) }));
 </script>
 
 {#snippet marks(x: (ms: number) => number)}
@@ -212,7 +212,7 @@ const correct = (kind: BeatCorrection["kind"], ms: number, other = ms): Promise<
 				<button type="button" class="btn btn-sm" onclick={() => (rangeStart = undefined)}>Cancel</button>
 			{:else}
 				{#if here !== undefined}
-					<button type="button" class="btn btn-sm" onclick={() => change(api.undo(here))}>
+					<button type="button" class="btn btn-sm" onclick={() => change(() => api.undo(here))}>
 						Undo this correction
 					</button>
 				{:else if isOnBeat}
@@ -240,7 +240,7 @@ const correct = (kind: BeatCorrection["kind"], ms: number, other = ms): Promise<
 				type="button"
 				class="btn btn-sm"
 				disabled={corrections.length === 0}
-				onclick={() => change(api.undo(corrections!.at(-1)!))}
+				onclick={() => change(() => api.undo(corrections!.at(-1)!))}
 			>
 				Undo
 			</button>

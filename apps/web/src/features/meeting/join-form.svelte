@@ -37,13 +37,13 @@ let hasOptions = $state(false);
 let hasBegun = false;
 
 onMount(() => {
-	if (hasCall && meeting.wantsMedia) void loading.run(() => meeting.loadMedia());
+	if (hasCall && meeting.wantsMedia) void loading.load(() => meeting.loadMedia());
 	// A teardown function still sees the state from before the join.
 	return () => queueMicrotask(() => meeting.cancel());
 });
 // The sensors must start during the tap on Join, so their code has to be here by then.
 $effect(() => {
-	if (sources.length > 0) void loading.run(() => meeting.loadSensor());
+	if (sources.length > 0) void loading.load(() => meeting.loadSensor());
 });
 const isLoading = $derived(sources.length > 0 && meeting.sensor === undefined && loading.problem === "");
 

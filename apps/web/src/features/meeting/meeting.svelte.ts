@@ -173,7 +173,7 @@ class Meeting {
 	/** Follows the room's call, which this tab joins while there is something to send or play. */
 	connect(): Promise<void> {
 		const hangUps = this.#hangUps;
-		return this.connecting.run(async () => {
+		return this.connecting.load(async () => {
 			const { Call } = await import("../calls/call.svelte.ts");
 			if (hangUps !== this.#hangUps) return;
 			// A call that starts later must not turn on a device that the user has not seen on the join form.

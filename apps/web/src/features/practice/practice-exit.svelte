@@ -11,18 +11,18 @@ const { live }: { live: RoomSession } = $props();
 
 const attempt = new Attempt();
 
-const exit = () =>
-	attempt.run(async () => {
-		const { guided, lastGuidedId } = live;
-		if (guided !== null) await sessionApi.end(guided);
-		router.navigate(lastGuidedId === undefined ? "/" : reportHref(lastGuidedId), { replace: true });
-	});
-onMount(() => void exit());
+async function exit(): Promise<void> {
+	const { guided, lastGuidedId } = live;
+	if (guided !== null) await sessionApi.end(guided);
+	router.navigate(lastGuidedId === undefined ? "/" : reportHref(lastGuidedId), { replace: true });
+}
+
+onMount(() => void attempt.load(exit));
 </script>
 
 <div class="page vstack justify-items-start gap-3">
 	<Loading problem={attempt.problem} />
 	{#if attempt.problem}
-		<button type="button" class="btn btn-primary" onclick={exit}>Try again</button>
+		<button type="button" class="btn btn-primary" onclick={() => attempt.run(exit)}>Try again</button>
 	{/if}
 </div>

@@ -42,7 +42,7 @@ export class PracticeStart {
 	constructor() {
 		// The sensors must start during the tap, so their code has to be here by then.
 		$effect(() => {
-			if (meeting.sources.length > 0) void this.#loading.run(() => meeting.loadSensor());
+			if (meeting.sources.length > 0) void this.#loading.load(() => meeting.loadSensor());
 		});
 		// A teardown function still sees the state from before the start.
 		$effect(() => () => queueMicrotask(() => this.#waiting && this.cancel()));

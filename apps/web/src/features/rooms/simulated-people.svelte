@@ -14,7 +14,7 @@ let scenarios = $state.raw<readonly SimulatorScenario[]>([]);
 let isBusy = $state(false);
 
 const read = () =>
-	attempt.run(async () => {
+	attempt.load(async () => {
 		const state = await simulatorApi.state();
 		scenarios = state.enabled ? state.scenarios.filter(({ sensors }) => sensors <= MAX_SENSORS) : [];
 	});

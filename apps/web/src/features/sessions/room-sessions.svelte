@@ -45,7 +45,7 @@ async function read(): Promise<void> {
 }
 $effect(() => {
 	runningId;
-	void attempt.run(read);
+	void attempt.load(read);
 });
 
 const remove = (each: GuidedSession) => attempt.run(() => sessionApi.remove(each).then(read));

@@ -15,7 +15,7 @@ let sharing = $state<"none" | "active" | "paused" | "withdrawn">("none");
 
 $effect(() => {
 	const id = roomId;
-	void attempt.run(async () => {
+	void attempt.load(async () => {
 		const { sensors } = await accountApi.myData();
 		const shared = sensors.flatMap(({ rooms }) =>
 			rooms.filter((room) => room.room_id === id && room.periods.length > 0),

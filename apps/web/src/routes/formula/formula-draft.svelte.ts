@@ -59,7 +59,7 @@ export class DraftInput {
 
 	/** Replaces the maximum gap and the rate with the server's proposal. */
 	measure(): Promise<void> {
-		return this.attempt.run(async () => {
+		return this.attempt.load(async () => {
 			const { x } = (await formulaApi.preview({ inputs: { x: this.signal } })).inputs;
 			this.sampling = x && { max_gap_s: x.max_gap_s, rate_hz: x.rate_hz };
 			this.#proposed = { ...this.sampling };

@@ -12,7 +12,7 @@ let formulas = $state.raw<readonly SavedFormula[]>();
 async function reload(): Promise<void> {
 	formulas = await formulaApi.list();
 }
-void attempt.run(reload);
+void attempt.load(reload);
 </script>
 
 <PageHeader title="Formulas">

@@ -31,7 +31,7 @@ let conversions = $state.raw<readonly ScaleConversion[]>([]);
 const keyOf = ({ scope, topic }: Pick<MessageMapping, "scope" | "topic">): string => `${scope} ${topic}`;
 
 const read = () =>
-	attempt.run(async () => {
+	attempt.load(async () => {
 		const [listed, stored] = await Promise.all([messageApi.unrecognised(), messageApi.mappings()]);
 		// Several nodes may list a topic; the newest entry wins. The order must not change under the pointer.
 		const newest = new Map(listed.toReversed().map((message) => [keyOf(message), message]));

@@ -16,7 +16,7 @@ const attempt = new Attempt();
 let link = $state("");
 
 const renew = () =>
-	attempt.run(async () => {
+	attempt.load(async () => {
 		link = (await accountApi.phoneCode(LIFETIME_MINUTES)).deep_link;
 	});
 

@@ -21,7 +21,7 @@ const read = async (): Promise<void> => {
 };
 $effect(() => {
 	privacy.notices;
-	void attempt.run(read);
+	void attempt.load(read);
 });
 const change = (work: () => Promise<unknown>) => attempt.run(() => work().then(read));
 

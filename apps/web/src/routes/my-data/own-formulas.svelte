@@ -10,7 +10,7 @@ let formulas = $state.raw<readonly SavedFormula[]>([]);
 async function reload(): Promise<void> {
 	formulas = await formulaApi.list();
 }
-void attempt.run(reload);
+void attempt.load(reload);
 </script>
 
 {#if formulas.length > 0 || attempt.problem}

@@ -31,7 +31,7 @@ const shown = $derived(all?.filter(({ name }) => name.toLowerCase().includes(sea
 const named = new NamedSensors(() => all?.flatMap(({ sensors }) => sensors) ?? []);
 
 const read = () =>
-	attempt.run(async () => {
+	attempt.load(async () => {
 		const [own, sessions] = await Promise.all([
 			person.me?.is_guest ? [] : recordingApi.list(),
 			sessionApi.mine(),

@@ -18,7 +18,7 @@ let isConfirming = $state(false);
 $effect(() => {
 	const [table, id] = [resource, row];
 	detail = undefined;
-	void attempt.run(async () => {
+	void attempt.load(async () => {
 		const answer = await resourceApi.row(table, id);
 		if (table === resource && id === row) detail = answer;
 	});

@@ -50,12 +50,12 @@ const read = async (): Promise<void> => {
 	name = room.name;
 	description = room.description ?? "";
 };
-$effect(() => void reading.run(read));
+$effect(() => void reading.load(read));
 // Joining the channel keeps members and roles up to date, and shows the host as present in the room.
 $effect(() => {
 	const channel = session.socket.channel(roomTopic(id), {});
 	for (const event of ["member_joined", "member_left", "room_updated"])
-		channel.on(event, () => void managing.run(read));
+		channel.on(event, () => void managing.load(read));
 	// The banner reports a lost connection, and the channel keeps retrying.
 	channel.join().catch(() => {});
 	return () => void channel.leave();

@@ -18,7 +18,7 @@ let deleted = $state.raw<readonly DeletedRoom[]>([]);
 let code = $state("");
 let link = $state("");
 
-void reading.run(async () => {
+void reading.load(async () => {
 	const [own, open] = await Promise.all([roomApi.mine(), roomApi.public()]);
 	mine = own;
 	others = open.filter(({ id }) => !own.some((room) => room.id === id));

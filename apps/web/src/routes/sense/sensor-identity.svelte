@@ -14,7 +14,7 @@ let rooms = $state.raw<readonly RoomView[]>();
 const roomParam = router.query.get("room");
 if (roomParam !== null) deviceSensor.visit(roomParam);
 
-void reading.run(async () => {
+void reading.load(async () => {
 	rooms = await roomApi.mine();
 	// Preselect a guest's only room.
 	if (person.me?.is_guest && rooms.length === 1 && !deviceSensor.roomId) visit(rooms[0]!.id);

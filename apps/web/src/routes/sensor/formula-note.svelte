@@ -18,7 +18,7 @@ const problem = $derived(formula && statusText(formula));
 $effect(() => {
 	// Only the formula names the input that a new status is about.
 	void status;
-	void attempt.run(async () => {
+	void attempt.load(async () => {
 		formula = await formulaApi.show(id);
 	});
 });

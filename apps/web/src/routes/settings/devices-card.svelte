@@ -29,7 +29,7 @@ const names = $derived(distinctNames(devices?.map((each) => [each.connector_id, 
 const read = async (): Promise<void> => {
 	devices = await connectorApi.list();
 };
-void attempt.run(read);
+void attempt.load(read);
 </script>
 
 <SettingsCard title="My devices" problem={attempt.problem}>
@@ -57,7 +57,7 @@ void attempt.run(read);
 					testid="device-settings"
 				>
 					{#snippet children(close)}
-						<DeviceForm {device} {close} {tokenEnded} changed={() => attempt.run(read)} />
+						<DeviceForm {device} {close} {tokenEnded} changed={() => attempt.load(read)} />
 					{/snippet}
 				</DialogButton>
 			</li>

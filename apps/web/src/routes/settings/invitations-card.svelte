@@ -12,7 +12,7 @@ let created = $state.raw<{ id: string; url: string }>();
 const load = async (): Promise<void> => {
 	invitations = await accountApi.invitations();
 };
-void attempt.run(load);
+void attempt.load(load);
 
 const create = (event: SubmitEvent) => {
 	event.preventDefault();

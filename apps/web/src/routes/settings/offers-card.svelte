@@ -9,7 +9,7 @@ let offers = $state.raw<readonly OfferEntry[]>([]);
 const read = async (): Promise<void> => {
 	offers = await accountApi.offers();
 };
-void attempt.run(read);
+void attempt.load(read);
 
 const answer = (id: string, take: boolean) =>
 	attempt.run(async () => {

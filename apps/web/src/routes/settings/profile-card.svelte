@@ -17,7 +17,7 @@ let name = $state(me.display_name);
 let isPublic = $state<boolean>();
 /** Whether this browser has a credential. The local user needs one only on another machine. */
 let isSignedIn = $state(accessToken() !== null);
-void attempt.run(async () => {
+void attempt.load(async () => {
 	if (me.email !== null) isPublic = await accountApi.isPublic();
 	else isSignedIn ||= (await accountApi.sessions()).some(({ current }) => current);
 });

@@ -10,7 +10,7 @@ const { provider }: { provider: string } = $props();
 const attempt = new Attempt();
 let isLinked = $state<boolean>();
 
-void attempt.run(async () => {
+void attempt.load(async () => {
 	isLinked = (await accountApi.linkedProviders()).includes("google");
 });
 

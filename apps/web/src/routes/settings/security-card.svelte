@@ -10,7 +10,7 @@ let setup = $state.raw<{ totpURI: string; backupCodes: string[] }>();
 let password = $state("");
 let code = $state("");
 
-void attempt.run(async () => {
+void attempt.load(async () => {
 	isEnabled = await accountApi.hasTotp();
 });
 

@@ -8,7 +8,7 @@ import type { SignIns } from "./sign-ins.svelte.ts";
 const { signIns }: { signIns: SignIns } = $props();
 
 const attempt = new Attempt();
-$effect(() => void attempt.run(() => signIns.refresh()));
+$effect(() => void attempt.load(() => signIns.refresh()));
 </script>
 
 <SettingsCard title="Where you are signed in" problem={attempt.problem}>

@@ -18,7 +18,7 @@ const neverExpires = ({ expires_at }: TokenEntry): boolean => new Date(expires_a
 const read = async (): Promise<void> => {
 	tokens = await accountApi.tokens();
 };
-void attempt.run(read);
+void attempt.load(read);
 
 const make = (event: SubmitEvent) => {
 	event.preventDefault();

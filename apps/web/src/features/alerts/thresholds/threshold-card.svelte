@@ -31,9 +31,17 @@ const { attribute, title } = $derived(signalOf(threshold, sensor));
 const isMuted = $derived(muted_until !== null && Date.parse(muted_until) > session.serverNow());
 
 const attempt = new Attempt();
-const change = (work: Promise<unknown>) => attempt.run(() => work.then(reload));
+const change = (work: () => Promise<unknown>) => attempt.run(() => work().then(reload));
+const remove = () =>
+	attempt.run(() => thresholdApi.remove(id).then(reload), {
+		question: {
+			title: `Delete the alarm for ${title}?`,
+			loss: "Its limits and notification settings are permanently deleted, and you are no longer notified.",
+			action: "Delete",
+		},
+	});
 const sound = new AlarmSound(() => true);
-let isSending = $state(false);
+const testing = new Attempt();
 let isSoundTested = $state(false);
 let webhookResponse = $state<string>();
 let testProblem = $state<string>();
@@ -42,11 +50,11 @@ const notificationProblem = $derived(threshold && (testProblem || whyNoNotificat
 
 async function test(): Promise<void> {
 	if (threshold.sound) sound.play();
-	isSending = isSoundTested = true;
+	isSoundTested = true;
 	void testNotification().then((problem) => (testProblem = problem));
 	webhookResponse = undefined;
-	await change(thresholdApi.test(id).then((result) => (webhookResponse = result.webhook_response)));
-	isSending = false;
+	webhookResponse = (await thresholdApi.test(id)).webhook_response;
+	await reload();
 }
 
 function stateText(): string {
@@ -54,7 +62,7 @@ function stateText(): string {
 }
 
 function deliveryText(delivery: Threshold["deliveries"]["mail"]): string {
-	if (isSending) return "Sending …";
+	if (testing.isBusy) return "Sending …";
 	if (delivery === null) return "Nothing sent yet";
 	const [at, reason] = [dateTimeText(delivery.at), word(delivery.reason ?? "")];
 	if (delivery.status === "delivered") return `Delivered (${at})`;
@@ -62,7 +70,7 @@ function deliveryText(delivery: Threshold["deliveries"]["mail"]): string {
 }
 </script>
 
-<SettingsCard {title} problem={attempt.problem}>
+<SettingsCard {title} problem={attempt.problem || testing.problem}>
 	<p>{conditionsText(threshold, sensor)}</p>
 	<p data-testid="threshold-status">
 		<b class="state" data-state={status.state}>{stateText()}</b>
@@ -121,7 +129,7 @@ function deliveryText(delivery: Threshold["deliveries"]["mail"]): string {
 		{/if}
 	</div>
 	<div class="actions flex flex-wrap gap-1.5">
-		<button type="button" class="btn btn-sm" disabled={isSending} onclick={test}>Send a test</button>
+		<button type="button" class="btn btn-sm" onclick={() => testing.run(test)}>Send a test</button>
 		<DialogButton label="Edit" text="Edit" icon={Pencil} testid="threshold-edit">
 			{#snippet children(close)}
 				<h2>{title}</h2>
@@ -138,11 +146,11 @@ function deliveryText(delivery: Threshold["deliveries"]["mail"]): string {
 		<button
 			type="button"
 			class="btn btn-sm"
-			onclick={() => change(thresholdApi.change(id, { muted_for_min: isMuted ? 0 : 60 }))}
+			onclick={() => change(() => thresholdApi.change(id, { muted_for_min: isMuted ? 0 : 60 }))}
 		>
 			{isMuted ? "Unmute" : "Mute for an hour"}
 		</button>
-		<button type="button" class="btn btn-sm" onclick={() => change(thresholdApi.remove(id))}>Delete</button>
+		<button type="button" class="btn btn-sm" onclick={remove}>Delete</button>
 		{#if sensor}
 			<a class="btn btn-sm btn-ghost" href={sensorHref(sensor_id)}>Open sensor</a>
 		{/if}

@@ -120,10 +120,11 @@ const save = (event: SubmitEvent) => {
 		...webhook.settings,
 		quiet: from && to ? { from, to, time_zone } : null,
 	};
-	const request = old
-		? thresholdApi.change(old.id, settings)
-		: thresholdApi.set({ sensor_id: props.sensorId, attribute_id, ...settings });
-	return attempt.run(async () => props.saved((await request).threshold));
+	const send = () =>
+		old
+			? thresholdApi.change(old.id, settings)
+			: thresholdApi.set({ sensor_id: props.sensorId, attribute_id, ...settings });
+	return attempt.run(async () => props.saved((await send()).threshold));
 };
 </script>
 

@@ -22,7 +22,7 @@ const ended = $derived(
 );
 
 function read(): void {
-	void attempt.run(async () => {
+	void attempt.load(async () => {
 		recordings = await attachedApi.list(roomId);
 	});
 }

@@ -27,7 +27,7 @@ const read = async (): Promise<void> => {
 	[ids, decided] = await Promise.all([kindApi.sensors(roomId), kindApi.list(roomId)]);
 	isRead = true;
 };
-$effect(() => void attempt.run(read));
+$effect(() => void attempt.load(read));
 </script>
 
 <SettingsCard title="Sensor types" problem={attempt.problem}>

@@ -28,7 +28,7 @@ const labels = $derived(distinctLabels(sensor.attributes));
 
 $effect(() => {
 	const [sensorId, count] = [id, sampleEdits.count];
-	void loading.run(async () => {
+	void loading.load(async () => {
 		const listed = await sensorApi.edits(sensorId);
 		// The response for an earlier edit can arrive last.
 		if (count === sampleEdits.count) ({ edits, replaced } = listed);

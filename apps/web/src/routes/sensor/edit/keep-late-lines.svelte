@@ -24,7 +24,7 @@ async function choose(keep_late_lines: boolean): Promise<void> {
 	({ recipe } = await recipeApi.save(id, { version: 1, ...recipe, keep_late_lines }));
 }
 
-onMount(() => void attempt.run(load));
+onMount(() => void attempt.load(load));
 </script>
 
 {#if hasChoice}

@@ -48,7 +48,7 @@ const unexpected = $derived(
 /** Whether the user has an account. False on a server without accounts, where every user sees everything. */
 const hasPeople = $derived(person.me !== undefined && person.me.email !== null);
 
-void attempt.run(async () => {
+void attempt.load(async () => {
 	known = (await sensorApi.access(before.sensor_id)).visibility;
 	visibility = known;
 	hardware = await sensorApi.hardware(before.sensor_id);

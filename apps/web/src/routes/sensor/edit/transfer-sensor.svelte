@@ -13,7 +13,7 @@ const read = async (): Promise<void> => {
 	offeredTo = await sensorApi.offer(sensorId);
 };
 // svelte-ignore state_referenced_locally
-void attempt.run(read);
+void attempt.load(read);
 
 function offer(event: SubmitEvent): void {
 	event.preventDefault();

@@ -17,7 +17,7 @@ const attempt = new Attempt();
 let links = $state.raw<readonly LinkedSensor[]>([]);
 
 const read = () =>
-	attempt.run(async () => {
+	attempt.load(async () => {
 		links = await sensorApi.links(id);
 	});
 $effect(() => void read());

@@ -19,7 +19,7 @@ let file = $state.raw<Blob>();
 let url = $state<string>();
 
 const load = (): Promise<void> =>
-	attempt.run(async () => {
+	attempt.load(async () => {
 		if (needsDownload) file = await download?.(source);
 	});
 

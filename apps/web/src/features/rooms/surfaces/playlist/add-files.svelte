@@ -22,7 +22,6 @@ const { roomId, mayUpload, accept, placeholder, add, testid, sample }: Props = $
 
 const attempt = new Attempt();
 let address = $state("");
-let isAddingSample = $state(false);
 let sending = $state.raw<{ name: string; part: number; stop: AbortController }>();
 
 const paste = (event: SubmitEvent) => {
@@ -37,34 +36,31 @@ function sendSelected(input: HTMLInputElement): Promise<void> {
 	const files = [...(input.files ?? [])];
 	// Otherwise selecting the same file again, e.g. after a failure, fires no change event.
 	input.value = "";
-	return send(files);
+	return attempt.run(() => send(files));
 }
 
-async function sendSample({ create, onAdded }: Sample): Promise<void> {
-	isAddingSample = true;
-	await attempt.run(async () => send([await create()]));
-	isAddingSample = false;
-	if (attempt.problem === "") onAdded?.();
-}
+const sendSample = ({ create, onAdded }: Sample): Promise<void> =>
+	attempt.run(async () => {
+		await send([await create()]);
+		onAdded?.();
+	});
 
 async function send(files: readonly File[]): Promise<void> {
-	for (const file of files) {
-		const stop = new AbortController();
-		const { name } = file;
-		const onProgress = (part: number): void => {
-			sending = { name, part, stop };
-		};
-		onProgress(0);
-		await attempt.run(async () => {
-			try {
-				const url = await uploadFile({ roomId, file, onProgress, signal: stop.signal });
-				await add(url, name.replace(/\.\w+$/, ""));
-			} catch (error) {
-				if (!stop.signal.aborted) throw error;
-			}
-		});
+	const stop = new AbortController();
+	try {
+		for (const file of files) {
+			const { name } = file;
+			const onProgress = (part: number): void => {
+				sending = { name, part, stop };
+			};
+			onProgress(0);
+			const url = await uploadFile({ roomId, file, onProgress, signal: stop.signal });
+			await add(url, name.replace(/\.\w+$/, ""));
+		}
+	} catch (error) {
+		if (!stop.signal.aborted) throw error;
+	} finally {
 		sending = undefined;
-		if (stop.signal.aborted || attempt.problem !== "") return;
 	}
 }
 </script>
@@ -99,9 +95,7 @@ async function send(files: readonly File[]): Promise<void> {
 			>
 		</label>
 		{#if sample}
-			<button type="button" class="btn" disabled={isAddingSample} onclick={() => sendSample(sample)}>
-				Try a sample
-			</button>
+			<button type="button" class="btn" onclick={() => sendSample(sample)}>Try a sample</button>
 		{/if}
 	{/if}
 </div>
