@@ -30,6 +30,7 @@ export { normalise } from "./catalogue/normalise.ts";
 export { present } from "./catalogue/present.ts";
 export { type Range, rangeIn } from "./catalogue/range-in.ts";
 export { readNumber, readState } from "./catalogue/read-number.ts";
+export * from "./changes.ts";
 export { detectWebhookFormat, isChatWebhook } from "./chat-webhook.ts";
 export * from "./clock-periods.ts";
 export * from "./connector-join.ts";

@@ -7,6 +7,7 @@ import { person } from "../stores/account/me.svelte.ts";
 import { myRooms } from "../stores/account/my-rooms.svelte.ts";
 import { usage } from "../stores/account/usage.svelte.ts";
 import { callNow } from "../stores/call-now.svelte.ts";
+import { changes } from "../stores/changes.svelte.ts";
 import { isPublicPage } from "../stores/navigation/route-match.ts";
 import { router } from "../stores/navigation/router.svelte.ts";
 import { session } from "../stores/session.svelte.ts";
@@ -42,6 +43,12 @@ $effect(() => {
 	const id = userId;
 	if (id !== undefined && !isPublicPage(page) && !session.announced) untrack(() => void myRooms.refresh(id));
 });
+// Reading these counts makes the tab follow the user's rooms and name.
+$effect(() => {
+	changes.rooms.of(myRooms.all?.map(({ id }) => id) ?? []);
+	changes.people.of([userId]);
+});
+$effect(() => changes.people.listeners.add((id) => void (id === userId && person.refresh())));
 $effect(() => keepFocus());
 
 /** Delay of the preparations for a practice without a connection, in ms. In a room, they must not slow down the join. */

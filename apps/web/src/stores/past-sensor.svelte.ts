@@ -1,6 +1,7 @@
 import type { SensorSummary } from "@sensocto/protocol";
 import { ApiError } from "../api/api-error.ts";
 import { rest } from "../api/rest-client.ts";
+import { changes } from "./changes.svelte.ts";
 import { withShownNames } from "./shown-names.ts";
 
 /** Retry delay after a failed request, in ms. */
@@ -27,8 +28,9 @@ export class PastSensor {
 		return id === this.#id ? this.#found : undefined;
 	}
 
-	/** Requests a sensor from the server and returns a function that cancels the request. */
+	/** Requests a sensor, and returns a function that cancels the request. The calling effect runs again after a change. */
 	ask(id: string): () => void {
+		changes.sensors.of([id]);
 		const abort = new AbortController();
 		let timer: ReturnType<typeof setTimeout> | undefined;
 		const answered = (found: SensorSummary | null): void => {

@@ -2,6 +2,7 @@ import type { SensorSummary } from "@sensocto/protocol";
 import { SvelteMap } from "svelte/reactivity";
 import { rest } from "../api/rest-client.ts";
 import { withTaggedNames } from "../text/tagged-names.ts";
+import { changes } from "./changes.svelte.ts";
 
 /** Maximum number of ids per request. */
 const MAX_IDS = 100;
@@ -14,6 +15,12 @@ class PeopleNames {
 		return new Map(people.map(({ id, name }) => [id, name]));
 	});
 	readonly #requested = new Set<string>();
+
+	constructor() {
+		changes.people.listeners.add((id) => {
+			if (this.#requested.delete(id)) void this.#learn([id]);
+		});
+	}
 
 	/** Returns a user's name, or undefined if it is not loaded or not accessible. */
 	of(id: string | null): string | undefined {
@@ -29,7 +36,11 @@ class PeopleNames {
 	follow(sensors: () => readonly SensorSummary[]): void {
 		// Sensors change four times per second, but their owners rarely do. The string keeps the effect from running again.
 		const owners = $derived([...new Set(sensors().map(({ owner_id }) => owner_id))].join());
-		$effect(() => void this.#learn(owners.split(",").filter(Boolean)));
+		$effect(() => {
+			const ids = owners.split(",").filter(Boolean);
+			changes.people.of(ids);
+			void this.#learn(ids);
+		});
 	}
 
 	/** Fetches the names that have not been requested yet. */

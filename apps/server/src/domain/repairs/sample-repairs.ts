@@ -4,6 +4,7 @@ import type { Clock } from "@sensocto/supervision";
 import type { Peers } from "../../infrastructure/cluster/peers.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { SerialQueue } from "../../infrastructure/serial-queue.ts";
+import type { ReadableRange } from "../../policy/grants.ts";
 import { replacedSamples } from "../../storage/history/hours/replaced-samples.ts";
 import type { EditedSamples, SelectedSamples } from "../../storage/history/removal/affected-series.ts";
 import {
@@ -104,6 +105,8 @@ export class SampleRepairs {
 	readonly shiftListeners = new ListenerSet<[shift: ShiftedSamples]>();
 	/** Called on every node after samples were rescaled or restored, once the sensor's last values are up to date. */
 	readonly valueListeners = new ListenerSet<[changed: EditedSamples]>();
+	/** Called on every node after any edit but a deletion, with the device times whose samples have changed. */
+	readonly editListeners = new ListenerSet<[sensorId: string, times: readonly ReadableRange[]]>();
 	readonly #context: SampleRepairsContext;
 	readonly #queue = new SerialQueue({ tasks: MAX_PENDING, busy: () => new SensoctoError("storage_busy") });
 
@@ -282,6 +285,10 @@ export class SampleRepairs {
 		if (isRemoved) return;
 		await sensors.recallLastValues(edited);
 		if (shift === undefined) this.valueListeners.emit(edited);
+		// The samples between the old and the new times of a shift are unchanged.
+		const { fromMs, toMs } = shift ?? changed;
+		const times = [0, shift?.byMs ?? 0].map((byMs) => ({ from: fromMs + byMs, to: toMs + byMs }));
+		this.editListeners.emit(changed.sensorId, times);
 	}
 }
 

@@ -5,6 +5,7 @@ import { signalKey } from "../../charts/compare/compare-query.ts";
 import { isRecording } from "../../charts/trend/data/is-recording.ts";
 import { VALUE_AXIS_PX } from "../../charts/trend/plot-canvas.ts";
 import { isTrendWindow } from "../../charts/trend/trend-window.ts";
+import { changes } from "../../stores/changes.svelte.ts";
 import { readClockQuery } from "../../stores/clock/clock-query.ts";
 import { syncClockWithUrl } from "../../stores/clock/clock-url.svelte.ts";
 import { viewClock } from "../../stores/clock/view-clock.svelte.ts";
@@ -13,7 +14,6 @@ import EventList from "./events/event-list.svelte";
 import EventRow from "./events/event-row.svelte";
 import Lane from "./lanes/lane.svelte";
 import { plotGestures } from "./lanes/plot-gestures.ts";
-import { sampleEdits } from "./sample-edits.svelte.ts";
 import SidePanel from "./side-panel.svelte";
 import ClockOffer from "./time/clock-offer.svelte";
 import TimeAxis from "./time/time-axis.svelte";
@@ -169,7 +169,7 @@ const error = $derived(
 				<EventRow {viewer} name="Notes" token="--accent" events={notes} />
 			</div>
 		{/if}
-		{#key sampleEdits.count}
+		{#key changes.sensors.of(view.sensorIds)}
 			{#each lanes as entry (entry.lane.signals[0])}
 				<Lane
 					{viewer}

@@ -7,6 +7,7 @@ import { Attempt } from "../../api/attempt.svelte.ts";
 import { saveDownload } from "../../api/export-api.ts";
 import { rest } from "../../api/rest-client.ts";
 import { localZone } from "../../features/recipes/recipe-edits.ts";
+import { changes } from "../../stores/changes.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import EmptyState from "../../ui/empty-state.svelte";
 import { Loaded } from "../../ui/loaded.svelte.ts";
@@ -41,7 +42,11 @@ const path = $derived(
 const chosen = $derived(MEASURES.find((each) => each === router.query.get("show")) ?? "mean");
 const measure = $derived(query.has("meter") ? "increase" : chosen);
 const type = $derived(typeOfAttribute(attribute));
-const loaded = $derived(new Loaded(rest.request<SignalStatistics>(path)));
+const changeCount = $derived(changes.sensors.of([sensorId]));
+const loaded = $derived.by(() => {
+	void changeCount;
+	return new Loaded(rest.request<SignalStatistics>(path));
+});
 const attempt = new Attempt();
 const save = () => attempt.run(() => saveDownload(`${path}&format=csv`));
 </script>

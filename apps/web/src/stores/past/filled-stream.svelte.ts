@@ -1,4 +1,5 @@
 import { untrack } from "svelte";
+import { changes } from "../changes.svelte.ts";
 import { playgroundClock } from "../clock/local-time.ts";
 import { clockRevision, liveValueOf } from "../clock/sensor-clock.ts";
 import { viewClock } from "../clock/view-clock.svelte.ts";
@@ -22,12 +23,12 @@ export class FilledStream {
 	constructor(live: () => StreamBuffer | undefined, spanMs: () => number) {
 		this.#live = $derived(live());
 		const sensor = $derived(this.#live && directory.get(this.#live.sensorId));
-		const revision = $derived(sensor && clockRevision(sensor));
+		const revision = $derived(sensor && `${clockRevision(sensor)} ${changes.sensors.of([sensor.sensor_id])}`);
 		$effect(() => {
 			const stream = this.#live;
 			// The server has no history of the playground's signals.
 			if (stream === undefined || stream.type.shape === "structured" || playgroundClock) return;
-			// The stored samples must be read again when the clock is set or confirmed.
+			// The stored samples must be read again after an edit, and when the clock is set or confirmed.
 			void revision;
 			const filler = new WindowFiller(stream, {
 				read: readLiveHistory,

@@ -1,4 +1,5 @@
 import { type AttentionLevel, SensoctoError } from "@sensocto/protocol";
+import { changes } from "../changes.svelte.ts";
 import { liveOffsetMs } from "../clock/sensor-clock.ts";
 import { windowByLoad } from "../device-battery.ts";
 import { directory } from "../directory.svelte.ts";
@@ -28,6 +29,7 @@ export const streams = new Streams({
 });
 
 session.viewer.onBatch((batch) => streams.receive(batch));
+changes.sensors.listeners.add((sensorId) => streams.discard(sensorId));
 directory.onChange(() => streams.followClocks());
 
 /** Whether an attention level means that the device has a viewer. */

@@ -201,6 +201,15 @@ export class StreamBuffer {
 		this.#listeners.emit();
 	}
 
+	/** Removes all samples, after they were edited on the server. */
+	discard(): void {
+		this.#clear();
+		this.#joinTime = Number.NEGATIVE_INFINITY;
+		this.#seededUntilMs = Number.NEGATIVE_INFINITY;
+		this.version++;
+		this.#listeners.emit();
+	}
+
 	get #isStructured(): boolean {
 		return this.type.shape === "structured";
 	}

@@ -166,3 +166,15 @@ describe("Streams", () => {
 		});
 	});
 });
+
+it("empties the buffers of an edited sensor, and requests their samples again", async () => {
+	const { calls, settle, streams } = setup();
+	const { buffer } = streams.acquire("s", "ecg");
+	await settle();
+	streams.receive(batch("ecg", 0, 10));
+	streams.discard("s");
+	await settle();
+	expect([buffer.length, calls]).toEqual([0, ["+ecg 10000", "-ecg", "+ecg 10000"]]);
+	streams.receive(batch("ecg", 0, 10));
+	expect(buffer.length).toBe(10);
+});

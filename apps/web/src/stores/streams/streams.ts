@@ -126,13 +126,12 @@ export class Streams {
 		};
 	}
 
-	/** Discards a sensor's samples. Panels must claim its streams again, which loads their history. */
+	/** Discards a sensor's samples, and requests them again. */
 	discard(sensorId: string): void {
-		for (const entry of this.#entries.values()) {
-			if (entry.buffer.sensorId !== sensorId) continue;
-			const { buffer, seedMs } = this.#create(sensorId, entry.buffer.attributeId);
-			entry.buffer = buffer;
-			entry.seedMs = seedMs;
+		for (const [key, { buffer, seedMs }] of this.#entries) {
+			if (buffer.sensorId !== sensorId) continue;
+			buffer.discard();
+			this.#ask(key, { seedMs, resubscribe: true });
 		}
 	}
 

@@ -3,6 +3,7 @@ import { ApiError } from "../../api/api-error.ts";
 import type { HistoryQuery, HistoryResponse } from "../../api/history-api.ts";
 import { payloadNumber, type TileSubject } from "../../charts/readout/tile-facts.ts";
 import { shownFields } from "../../charts/readout/value-text.ts";
+import { changes } from "../../stores/changes.svelte.ts";
 import { clockRevision, liveValueOf } from "../../stores/clock/sensor-clock.ts";
 import { viewClock } from "../../stores/clock/view-clock.svelte.ts";
 import { RETRY_MS } from "../../stores/past/history-loader.ts";
@@ -35,7 +36,7 @@ export class SlowHistory {
 		const day = $derived(pulse.poll(() => Math.ceil(viewClock.end() / MAX_SPAN_MS)));
 		// Reading again after a reconnection fills in the samples that were missed.
 		const isConnected = $derived(session.state === "open");
-		const revision = $derived(clockRevision(subject().sensor));
+		const revision = $derived(`${clockRevision(subject().sensor)} ${changes.sensors.of([sensorId])}`);
 
 		$effect(() => {
 			[this.#attempts, revision];

@@ -4,8 +4,8 @@ import { untrack } from "svelte";
 import { ApiError } from "../../../api/api-error.ts";
 import { rest } from "../../../api/rest-client.ts";
 import type { TimeRange } from "../../../charts/trend/trend-axis.svelte.ts";
+import { changes } from "../../../stores/changes.svelte.ts";
 import { session } from "../../../stores/session.svelte.ts";
-import { sampleEdits } from "../sample-edits.svelte.ts";
 import { type ViewerNote, viewerNotes } from "./viewer-notes.ts";
 
 export type { ViewerNote };
@@ -38,10 +38,11 @@ export class SensorNotes {
 	/** Must be called during a component's initialisation. */
 	constructor(sensorIds: () => readonly string[]) {
 		this.#sensorIds = sensorIds;
-		const key = $derived(JSON.stringify([sensorIds(), session.state === "open"]));
+		// A shift of the samples also moves their notes.
+		const key = $derived(
+			JSON.stringify([sensorIds(), session.state === "open", changes.sensors.of(sensorIds())]),
+		);
 		$effect(() => {
-			// A shift of the samples also moves their notes.
-			sampleEdits.count;
 			void key;
 			untrack(() => void this.refresh());
 			const timer = setInterval(() => {

@@ -6,11 +6,11 @@ import { isRecording } from "../../../charts/trend/data/is-recording.ts";
 import { elapsedText, instantText, momentText } from "../../../charts/trend/time-text.ts";
 import type { TimeRange } from "../../../charts/trend/trend-axis.svelte.ts";
 import { shiftedRange } from "../../../charts/trend/trend-window.ts";
+import { changes } from "../../../stores/changes.svelte.ts";
 import { clockRevision, commonLagMs } from "../../../stores/clock/sensor-clock.ts";
 import { viewClock } from "../../../stores/clock/view-clock.svelte.ts";
 import { router } from "../../../stores/navigation/router.svelte.ts";
 import { session } from "../../../stores/session.svelte.ts";
-import { sampleEdits } from "../sample-edits.svelte.ts";
 import type { ShownView } from "../view/shown-view.svelte.ts";
 
 /** The axis shows the time of day, the time since the earliest start, or each recording from its own start. */
@@ -79,7 +79,6 @@ export class Timeline {
 	constructor(view: ShownView) {
 		this.#view = view;
 		$effect(() => {
-			sampleEdits.count;
 			if (session.state !== "open") return;
 			for (const id of view.sensorIds) {
 				// Reading a recording again or confirming a clock can change the times.
@@ -89,6 +88,7 @@ export class Timeline {
 					return [
 						isRecording(sensor) ? sensor.last_seen_at : sensor.attributes.length,
 						clockRevision(sensor),
+						changes.sensors.of([id]),
 					].join();
 				});
 				$effect(() => (revision === undefined ? undefined : untrack(() => this.#load(id))));

@@ -4,7 +4,7 @@ import type { SampleEdit } from "@sensocto/protocol/schemas";
 import { Attempt } from "../../../api/attempt.svelte.ts";
 import { sensorApi } from "../../../api/sensor-api.ts";
 import { distinctLabels } from "../../../charts/readout/primary-attribute.ts";
-import { sampleEdits, samplesEdited } from "../../../features/viewer/sample-edits.svelte.ts";
+import { changes } from "../../../stores/changes.svelte.ts";
 import { dateTimeText } from "../../../text/date-text.ts";
 import { roundedText } from "../../../text/number-text.ts";
 import Problem from "../../../ui/problem.svelte";
@@ -24,21 +24,22 @@ let showsAll = $state(false);
 let isBusy = $state(false);
 
 const id = $derived(sensor.sensor_id);
+const editCount = $derived(changes.sensors.of([id]));
 const labels = $derived(distinctLabels(sensor.attributes));
 
 $effect(() => {
-	const [sensorId, count] = [id, sampleEdits.count];
+	const [sensorId, count] = [id, editCount];
 	void loading.load(async () => {
 		const listed = await sensorApi.edits(sensorId);
 		// The response for an earlier edit can arrive last.
-		if (count === sampleEdits.count) ({ edits, replaced } = listed);
+		if (count === editCount) ({ edits, replaced } = listed);
 	});
 });
 
 async function undo(edit: SampleEdit): Promise<void> {
 	isBusy = true;
 	await undoing.run(() => sensorApi.undoEdit(id, edit.id));
-	samplesEdited(id);
+	changes.sensors.report(id);
 	isBusy = false;
 }
 </script>

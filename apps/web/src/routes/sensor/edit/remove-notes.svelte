@@ -1,7 +1,7 @@
 <script lang="ts">
 import { Attempt } from "../../../api/attempt.svelte.ts";
 import { sensorApi } from "../../../api/sensor-api.ts";
-import { samplesEdited } from "../../../features/viewer/sample-edits.svelte.ts";
+import { changes } from "../../../stores/changes.svelte.ts";
 import Problem from "../../../ui/problem.svelte";
 
 const { sensorId }: { sensorId: string } = $props();
@@ -13,7 +13,7 @@ const remove = () =>
 	attempt.run(async () => {
 		await sensorApi.removeNotes(sensorId);
 		step = "done";
-		samplesEdited(sensorId);
+		changes.sensors.report(sensorId);
 	});
 </script>
 

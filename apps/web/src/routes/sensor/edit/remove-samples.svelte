@@ -3,7 +3,7 @@ import type { SensorSummary } from "@sensocto/protocol";
 import { Attempt } from "../../../api/attempt.svelte.ts";
 import { sensorApi } from "../../../api/sensor-api.ts";
 import { distinctLabels } from "../../../charts/readout/primary-attribute.ts";
-import { samplesEdited } from "../../../features/viewer/sample-edits.svelte.ts";
+import { changes } from "../../../stores/changes.svelte.ts";
 import { storedPresent } from "../../../stores/clock/sensor-clock.ts";
 import { session } from "../../../stores/session.svelte.ts";
 import { word } from "../../../text/word.ts";
@@ -33,7 +33,7 @@ const remove = () =>
 		const chosen = rangeOf(choice, storedPresent(sensor, session.serverNow()));
 		isConfirming = false;
 		if (chosen !== undefined) await sensorApi.removeSamples(id, chosen);
-		samplesEdited(id);
+		changes.sensors.report(id);
 	});
 </script>
 

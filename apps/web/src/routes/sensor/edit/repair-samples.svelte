@@ -3,7 +3,7 @@ import { DAY_MS, HOUR_MS, MINUTE_MS, type SensorSummary } from "@sensocto/protoc
 import { Attempt } from "../../../api/attempt.svelte.ts";
 import { type SampleRange, sensorApi } from "../../../api/sensor-api.ts";
 import { distinctLabels } from "../../../charts/readout/primary-attribute.ts";
-import { samplesEdited } from "../../../features/viewer/sample-edits.svelte.ts";
+import { changes } from "../../../stores/changes.svelte.ts";
 import { storedPresent } from "../../../stores/clock/sensor-clock.ts";
 import { session } from "../../../stores/session.svelte.ts";
 import Problem from "../../../ui/problem.svelte";
@@ -42,7 +42,7 @@ async function apply(event: SubmitEvent): Promise<void> {
 	event.preventDefault();
 	isBusy = true;
 	await attempt.run(() => repair(rangeOf(choice, storedPresent(sensor, session.serverNow()))!));
-	samplesEdited(id);
+	changes.sensors.report(id);
 	isBusy = false;
 }
 </script>

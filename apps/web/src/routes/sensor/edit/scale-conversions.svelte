@@ -8,7 +8,7 @@ import { distinctLabels } from "../../../charts/readout/primary-attribute.ts";
 import { conditionsText } from "../../../features/alerts/thresholds/alarm-text.ts";
 import LimitConversion from "../../../features/alerts/thresholds/limit-conversion.svelte";
 import { ThresholdList } from "../../../features/alerts/thresholds/threshold-list.svelte.ts";
-import { samplesEdited } from "../../../features/viewer/sample-edits.svelte.ts";
+import { changes } from "../../../stores/changes.svelte.ts";
 import { directory } from "../../../stores/directory.svelte.ts";
 import { dateTimeText } from "../../../text/date-text.ts";
 import Problem from "../../../ui/problem.svelte";
@@ -49,7 +49,7 @@ async function convert(conversion: ScaleConversion): Promise<void> {
 	await attempt.run(async () => {
 		const { samples } = await sensorApi.rescaleSamples(id, { attribute, factor, offset, ...range }, "device");
 		converted = new Map(converted).set(conversion, samples);
-		samplesEdited(id);
+		changes.sensors.report(id);
 	});
 	isBusy = false;
 }
