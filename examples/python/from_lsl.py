@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Forwards Lab Streaming Layer streams and markers to a Sensocto server. Each stream becomes a sensor.
 
-Requires Python 3.10, stream.py with its `websockets` package, and liblsl. Set LIBLSL to its path if it is not found.
+Requires Python 3.15, stream.py with its `websockets` package, and liblsl. Set LIBLSL to its path if it is not found.
 """
 
 import argparse

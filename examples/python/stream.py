@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Streams a sine wave to a Sensocto server so that each sample is stored exactly once.
 
-Requires Python 3.9 or later and the `websockets` package, version 10 or later (Debian: python3-websockets).
+Requires Python 3.15 and the `websockets` package.
 
     python3 stream.py --url ws://127.0.0.1:4000 --samples 1000
 
@@ -138,7 +138,7 @@ class Device:
                 if refused.reason not in TEMPORARY:
                     raise
                 print(refused)
-            except (OSError, asyncio.TimeoutError, websockets.exceptions.WebSocketException) as error:
+            except (OSError, websockets.exceptions.WebSocketException) as error:
                 print(f"connection lost: {error}")
             if not self.samples.all_stored:
                 await asyncio.sleep(RETRY_S[min(attempt, len(RETRY_S) - 1)])
@@ -198,7 +198,7 @@ class Device:
             self.samples.changed.clear()
             try:
                 await asyncio.wait_for(self.samples.changed.wait(), left)
-            except asyncio.TimeoutError:
+            except TimeoutError:
                 return
 
     async def listen(self, ws):

@@ -6,6 +6,7 @@ export { FaultHook, type HookMetrics } from "./fault-hook.ts";
 export type { FaultPlan } from "./fault-plan.ts";
 export { FaultProxy } from "./fault-proxy.ts";
 export { findProgram } from "./find-program.ts";
+export { findPython } from "./find-python.ts";
 export { freePort } from "./free-port.ts";
 export { hangDisk } from "./hung-disk.ts";
 export { inlineSchemas } from "./inline-schemas.ts";

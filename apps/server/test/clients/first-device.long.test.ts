@@ -1,9 +1,8 @@
-import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { SensoctoSocket, ViewerSession } from "@sensocto/client";
-import { launchProcess, waitUntil } from "@sensocto/testkit";
+import { findPython, launchProcess, waitUntil } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { TestServer } from "../launch-server.ts";
 
@@ -12,17 +11,18 @@ const EXAMPLES = path.join(import.meta.dirname, "../../../../examples");
 /** Interval that the server requests without viewers, in ms. A program that ignores responses keeps this interval. */
 const UNWATCHED_MS = 5_000;
 
-const has = (command: string, module: string): boolean =>
-	spawnSync(command, ["-c", `import ${module}`]).status === 0;
-const withWebsockets = ["python3", "/usr/bin/python3"].find((command) => has(command, "websockets"));
-
 const PROGRAMS = [
 	{ file: "first-device/device.mjs", command: process.execPath, sensor: "my-device", attribute: "heartrate" },
-	{ file: "first-device/device.py", command: withWebsockets, sensor: "my-device", attribute: "heartrate" },
+	{
+		file: "first-device/device.py",
+		command: findPython("websockets"),
+		sensor: "my-device",
+		attribute: "heartrate",
+	},
 	// Written for MicroPython. CPython supports all of it except the board's network module.
 	{
 		file: "esp32/main.py",
-		command: has("python3", "asyncio") ? "python3" : undefined,
+		command: findPython(),
 		sensor: "my-board",
 		attribute: "temperature",
 	},
@@ -53,7 +53,7 @@ function addressed(file: string): string {
 describe("the introductory examples", () => {
 	it.for(PROGRAMS)("$file streams data and follows the requested interval", async (program, { skip }) => {
 		const { attribute, command, file, sensor } = program;
-		if (command === undefined) return skip("no python3 with what it needs; Debian: python3-websockets");
+		if (command === undefined) return skip("no python3 with the packages of .ci/requirements.txt");
 		const device = await launchProcess(command, [addressed(file)]);
 		await waitUntil(async () => (await server.sensor(sensor))?.status === "online", { timeoutMs: 30_000 });
 		const socket = new SensoctoSocket(server.url);

@@ -1,21 +1,18 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, rmSync } from "node:fs";
 import path from "node:path";
-import { temporaryDataDirectory } from "@sensocto/testkit";
+import { findPython, temporaryDataDirectory } from "@sensocto/testkit";
 import { expect, it } from "vitest";
 import { IsolatedProcess, isolationProblem } from "../harness/isolated-process.ts";
 
 /** Path of liblsl. Only the isolated program may load it. */
 const LIBLSL = process.env.LIBLSL ?? "/opt/liblsl/lib/liblsl.so";
 
-const python = ["python3", "/usr/bin/python3"].find(
-	(command) =>
-		spawnSync(command, ["-c", "import sys, websockets; assert sys.version_info >= (3, 10)"]).status === 0,
-);
+const python = findPython("websockets");
 
 function findProblem(): string | undefined {
 	if (!existsSync(LIBLSL)) return "liblsl is not installed; set LIBLSL to its path";
-	if (python === undefined) return "no Python 3.10 with the websockets package";
+	if (python === undefined) return "no python3 with the websockets package";
 	const hasTimeNamespaces = spawnSync("unshare", ["--time", "--fork", "true"]).status === 0;
 	return isolationProblem() ?? (hasTimeNamespaces ? undefined : "time namespaces are unavailable");
 }

@@ -1,8 +1,7 @@
-import { spawnSync } from "node:child_process";
 import { once } from "node:events";
 import net from "node:net";
 import path from "node:path";
-import { launchProcess, waitUntil, withSeed } from "@sensocto/testkit";
+import { findPython, launchProcess, waitUntil, withSeed } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { TestServer } from "../launch-server.ts";
 
@@ -10,14 +9,8 @@ const SCRIPT = path.join(import.meta.dirname, "../../../../examples/python/strea
 const SAMPLES = 1_000;
 const RATE = 500;
 
-/** An interpreter with the `websockets` package. Debian's own finds Debian's packages, regardless of PATH. */
-const python = ["python3", "/usr/bin/python3"].find(
-	(command) => spawnSync(command, ["-c", "import websockets"]).status === 0,
-);
-const reason =
-	python === undefined
-		? " (skipped: no python3 with the websockets package; Debian: python3-websockets)"
-		: "";
+const python = findPython("websockets");
+const reason = python === undefined ? " (skipped: no python3 with the websockets package)" : "";
 
 /** A TCP proxy that can cut its connections. */
 class CuttingProxy {

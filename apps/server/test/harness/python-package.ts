@@ -1,17 +1,14 @@
-import { execFile, spawnSync } from "node:child_process";
+import { execFile } from "node:child_process";
 import { cpSync } from "node:fs";
 import path from "node:path";
 import { promisify } from "node:util";
+import { findPython } from "@sensocto/testkit";
 
 /** The directory of the Python client. */
 export const PYTHON_PACKAGE = path.join(import.meta.dirname, "../../../../clients/python");
 
-/** An interpreter that can build, check and run the client. Debian's own finds Debian's packages, regardless of PATH. */
-export const PYTHON = ["/usr/bin/python3", "python3"].find((command) => {
-	const modules = "('websockets', 'pandas', 'pip', 'setuptools', 'wheel', 'mypy')";
-	const check = `import importlib.util as u; assert all(map(u.find_spec, ${modules}))`;
-	return spawnSync(command, ["-c", check]).status === 0;
-});
+/** An interpreter that can build, check and run the client. */
+export const PYTHON = findPython("websockets", "pandas", "pip", "setuptools", "mypy");
 
 /** Installs a copy of the client with pip, without a network. Returns the directory for `PYTHONPATH`. */
 export async function installPythonPackage(directory: string): Promise<string> {

@@ -1,10 +1,10 @@
-import { execFile, execFileSync, spawnSync } from "node:child_process";
+import { execFile, execFileSync } from "node:child_process";
 import { createSocket } from "node:dgram";
 import { once } from "node:events";
 import { readFileSync, rmSync } from "node:fs";
 import path from "node:path";
 import { promisify } from "node:util";
-import { findProgram, freePort, launchProcess } from "@sensocto/testkit";
+import { findProgram, findPython, freePort, launchProcess } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { AUTH_REQUIRED, Caller } from "../harness/access-fixture.ts";
 import { MqttSubscriber, SampleStream } from "../harness/live-clients.ts";
@@ -14,9 +14,7 @@ import { TestServer, temporaryDirectory } from "../launch-server.ts";
 const ROOT = path.join(import.meta.dirname, "../../../..");
 const WITHIN = { timeout: 30_000, interval: 25 };
 const [OPENSSL, MOSQUITTO_SUB, PYTHON] = ["openssl", "mosquitto_sub", "python3"].map(findProgram);
-const PANDAS = ["/usr/bin/python3", "python3"].find(
-	(command) => spawnSync(command, ["-c", "import pandas"]).status === 0,
-);
+const PANDAS = findPython("pandas");
 
 const directory = temporaryDirectory();
 const certificate = path.join(directory, "certificate.pem");

@@ -1,11 +1,10 @@
-import { execFileSync, spawnSync } from "node:child_process";
+import { execFileSync } from "node:child_process";
 import path from "node:path";
+import { findPython } from "@sensocto/testkit";
 import { describe, expect, it } from "vitest";
 import { calendarFile, type WeeklyEvent } from "./calendar-file.ts";
 
-const PYTHON = ["/usr/bin/python3", "python3"].find(
-	(command) => spawnSync(command, ["-c", "import icalendar, dateutil"]).status === 0,
-);
+const PYTHON = findPython("icalendar", "dateutil");
 const READER = path.join(import.meta.dirname, "read-calendar.test.py");
 
 const EVENT: WeeklyEvent = {
@@ -35,7 +34,7 @@ it("ends each line with CRLF within 75 bytes, and splits no character", () => {
 	}
 });
 
-describe.skipIf(PYTHON === undefined)("read by Python's icalendar (Debian: python3-icalendar)", () => {
+describe.skipIf(PYTHON === undefined)("read by Python's icalendar", () => {
 	it("has one event with an alert and a link, which stays at 19:00 in summer time", () => {
 		expect(parse({})).toEqual([
 			{

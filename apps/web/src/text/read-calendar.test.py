@@ -6,7 +6,7 @@ The times come from the file's own VTIMEZONE, not from the machine's time zone d
 import io
 import json
 import sys
-from datetime import timezone
+from datetime import UTC
 
 from dateutil import rrule, tz
 from icalendar import Calendar
@@ -19,8 +19,8 @@ def describe(event):
     start = event["DTSTART"].dt.replace(tzinfo=zones.get(event["DTSTART"].params["TZID"]))
     starts = rrule.rrulestr(event["RRULE"].to_ical().decode(), dtstart=start)[: int(sys.argv[1])]
     return {
-        "start": start.astimezone(timezone.utc).isoformat(),
-        "starts": [each.astimezone(timezone.utc).isoformat() for each in starts],
+        "start": start.astimezone(UTC).isoformat(),
+        "starts": [each.astimezone(UTC).isoformat() for each in starts],
         "seconds": event["DURATION"].dt.total_seconds(),
         "title": event["SUMMARY"],
         "description": event["DESCRIPTION"],

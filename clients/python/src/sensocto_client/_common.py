@@ -6,12 +6,11 @@ import contextlib
 import logging
 import random
 import re
-from datetime import datetime, timezone
-from typing import Union
+from datetime import UTC, datetime
 
 log = logging.getLogger("sensocto_client")
 
-Time = Union[float, datetime, str]
+Time = float | datetime | str
 """Milliseconds since 1970, a datetime with a time zone, or an ISO 8601 date or time with a time zone."""
 
 TIME_FORMS = 'ms since 1970, a datetime, or an ISO 8601 string such as "2020-01-01" or "2020-01-01T12:00:00Z"'
@@ -69,7 +68,7 @@ def unix_ms(time: Time) -> float:
         except TypeError:
             raise TypeError(f"expected {TIME_FORMS}, got {time!r}") from None
     if time.tzinfo is None:
-        raise ValueError(f"the time {time} has no time zone; add one, such as datetime.timezone.utc")
+        raise ValueError(f"the time {time} has no time zone; add one, such as datetime.UTC")
     return round(time.timestamp() * 1000, 3)
 
 
@@ -78,12 +77,11 @@ def _parse_time(text: str) -> float:
     with contextlib.suppress(ValueError):
         return float(text)
     try:
-        # Before Python 3.11, fromisoformat rejects "Z".
-        time = datetime.fromisoformat(re.sub("Z$", "+00:00", text))
+        time = datetime.fromisoformat(text)
     except ValueError:
         raise ValueError(f"expected {TIME_FORMS}, got {text!r}") from None
     if re.fullmatch(r"\d{4}-\d\d-\d\d", text):
-        time = time.replace(tzinfo=timezone.utc)
+        time = time.replace(tzinfo=UTC)
     if time.tzinfo is None:
         raise ValueError(f'the time {text!r} has no time zone; append one, such as "Z" or "+01:00"')
     return unix_ms(time)

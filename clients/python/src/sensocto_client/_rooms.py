@@ -7,7 +7,7 @@ import time
 import urllib.parse
 from collections.abc import Mapping
 from dataclasses import dataclass
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from typing import TYPE_CHECKING, Literal
 
 from ._common import SensoctoError, unix_ms
@@ -138,4 +138,4 @@ def sessions(server: Server) -> list[Session]:
 
 
 def _datetime(text: str) -> datetime:
-    return datetime.fromtimestamp(unix_ms(text) / 1000, timezone.utc)
+    return datetime.fromtimestamp(unix_ms(text) / 1000, UTC)

@@ -242,9 +242,9 @@ class Sensor:
             last_seq = self._outbox.last_seq
             try:
                 # The library's pings serve as heartbeats, and detect a dead connection.
-                async with websockets.connect(self._url, close_timeout=2) as socket:  # type: ignore[attr-defined]
+                async with websockets.connect(self._url, close_timeout=2) as socket:
                     await self._exchange(socket)
-            except (SensoctoError, OSError, EOFError, asyncio.TimeoutError, WebSocketException) as error:
+            except (SensoctoError, OSError, EOFError, WebSocketException) as error:
                 if isinstance(error, SensoctoError) and not error.is_temporary:
                     raise
                 self._last_problem = error
@@ -265,7 +265,7 @@ class Sensor:
         try:
             await asyncio.gather(*tasks)
         except asyncio.CancelledError:
-            with contextlib.suppress(WebSocketException, asyncio.TimeoutError):
+            with contextlib.suppress(WebSocketException, TimeoutError):
                 await asyncio.wait_for(socket.send(channel.leave()), 1)
             raise
         finally:

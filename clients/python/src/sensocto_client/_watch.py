@@ -32,7 +32,7 @@ class Sample:
 
 def watch(
     server: Server, sensors: list[str] | None, attributes: list[str] | None, duration_s: float | None
-) -> Generator[Sample, None, None]:
+) -> Generator[Sample]:
     end = math.inf if duration_s is None else time.monotonic() + duration_s
     newest: dict[tuple[str, str], float] = {}
     attempt = 0
