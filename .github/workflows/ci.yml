@@ -30,10 +30,19 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      # .ci/run installs PostgreSQL, SeaweedFS and liblsl from conda-forge.
+      # .ci/run installs Python, PostgreSQL, SeaweedFS and liblsl from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
+      - name: Install GCC 16, with Debian's headers and libraries
+        run: |
+          micromamba create -y -q -p /opt/gcc -c conda-forge gcc=16
+          libraries=/usr/lib/x86_64-linux-gnu
+          flags="--sysroot=/ -B$libraries -Wl,-rpath-link=$libraries -idirafter /usr/include/x86_64-linux-gnu"
+          printf '#!/bin/sh\nexec /opt/gcc/bin/gcc %s "$@"\n' "$flags" > /usr/local/bin/gcc
+          chmod +x /usr/local/bin/gcc
+          ln -s gcc /usr/local/bin/cc
+      - uses: dtolnay/rust-toolchain@stable
       - run: .ci/run ${{ matrix.suite == 'extended' && '--extended' || '--full' }} ${{ matrix.suite }}
 
   demo:

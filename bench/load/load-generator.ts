@@ -40,7 +40,7 @@ const MAX_MESSAGES = 50_000_000;
 /** Time allowed for setting up thousands of connections and for draining, in ms. */
 const OVERHEAD_MS = 45_000;
 
-/** The load generator: a C program compiled for each run, or a Node script if no C compiler is available. */
+/** The load generator: a C program compiled for each run, or a Node script if no C23 compiler is available. */
 export class LoadGenerator {
 	readonly #folder: string;
 	readonly #command: readonly string[];
@@ -62,7 +62,9 @@ export class LoadGenerator {
 			.filter((file) => file.endsWith(".c"))
 			.map((file) => join(load, "generator", file));
 		try {
-			execFileSync(COMPILER, ["-O2", "-o", program, ...sources], { stdio: ["ignore", "ignore", "pipe"] });
+			execFileSync(COMPILER, ["-std=gnu23", "-O2", "-o", program, ...sources], {
+				stdio: ["ignore", "ignore", "pipe"],
+			});
 			return new LoadGenerator(folder, [program], null);
 		} catch (error) {
 			const [reason] = (error as Error).message.split("\n");

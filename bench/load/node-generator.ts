@@ -3,7 +3,7 @@ import { setImmediate, setTimeout as sleep } from "node:timers/promises";
 import { COUNTING } from "./load-plan.ts";
 import { PlanConnection } from "./plan-connection.ts";
 
-// Fallback load generator for machines without a C compiler. It has the same arguments, behaviour and output as
+// Fallback load generator for machines without a C23 compiler. It has the same arguments, behaviour and output as
 // generator/main.c, but uses more resources.
 
 const MAX_LATENCY_MS = 60_000;

@@ -21,7 +21,7 @@
 
 static void *checked_realloc(void *block, size_t bytes) {
 	void *grown = realloc(block, bytes);
-	if (grown == NULL) fail("out of memory");
+	if (grown == nullptr) fail("out of memory");
 	return grown;
 }
 
@@ -56,8 +56,8 @@ static void send_all(int fd, const unsigned char *bytes, size_t length) {
 static void wait_for(struct connection *c, const unsigned char *text, size_t length) {
 	for (;;) {
 		unsigned char *from = c->in + c->waited;
-		unsigned char *found = c->in_length ? memmem(from, c->in_length - c->waited, text, length) : NULL;
-		if (found != NULL) {
+		unsigned char *found = c->in_length ? memmem(from, c->in_length - c->waited, text, length) : nullptr;
+		if (found != nullptr) {
 			c->waited = (size_t)(found - c->in) + length;
 			return;
 		}
@@ -88,7 +88,7 @@ static void add_frame(struct connection *c, unsigned char *bytes, size_t length,
 }
 
 static unsigned char *read_bytes(FILE *file, size_t length) {
-	unsigned char *bytes = checked_realloc(NULL, length + 1);
+	unsigned char *bytes = checked_realloc(nullptr, length + 1);
 	if (fread(bytes, 1, length, file) != length) fail("the plan is truncated");
 	bytes[length] = 0;
 	return bytes;
@@ -105,19 +105,19 @@ static unsigned char *read_bytes(FILE *file, size_t length) {
  */
 struct connection *read_plan(const char *path, int port, int *count) {
 	FILE *file = fopen(path, "rb");
-	struct connection *all = NULL, *c = NULL;
+	struct connection *all = nullptr, *c = nullptr;
 	char line[LINE_BYTES];
 	size_t length;
 	long stamp_at, mask_at;
 	int counting;
-	if (file == NULL) fail("cannot open the plan");
+	if (file == nullptr) fail("cannot open the plan");
 	*count = 0;
-	while (fgets(line, sizeof line, file) != NULL) {
+	while (fgets(line, sizeof line, file) != nullptr) {
 		if (sscanf(line, "connect %d", &counting) == 1) {
 			all = checked_realloc(all, sizeof *all * (size_t)(*count + 1));
 			c = &all[(*count)++];
 			*c = (struct connection){.fd = open_socket(port), .counting = (enum counting)counting};
-		} else if (c == NULL) fail("the plan does not begin with a connection");
+		} else if (c == nullptr) fail("the plan does not begin with a connection");
 		else if (sscanf(line, "send %zu", &length) == 1) {
 			unsigned char *bytes = read_bytes(file, length);
 			send_all(c->fd, bytes, length);
@@ -156,7 +156,7 @@ size_t publish(struct connection *c) {
 
 /* Appends the connection's heartbeat, if it has one, to its output buffer. */
 void queue_heartbeat(struct connection *c) {
-	if (c->heartbeat == NULL) return;
+	if (c->heartbeat == nullptr) return;
 	reserve(&c->out, &c->out_capacity, c->out_length + c->heartbeat_length);
 	memcpy(c->out + c->out_length, c->heartbeat, c->heartbeat_length);
 	c->out_length += c->heartbeat_length;

@@ -30,7 +30,7 @@ static void count_markers(struct connection *c, uint64_t now) {
 	size_t from = 0;
 	for (;;) {
 		unsigned char *found = memmem(c->in + from, c->in_length - from, MARKER, MARKER_LENGTH);
-		if (found == NULL) break;
+		if (found == nullptr) break;
 		size_t at = (size_t)(found - c->in);
 		if (at + match_length > c->in_length) {
 			keep_from(c, at);
@@ -51,7 +51,7 @@ static void count_markers(struct connection *c, uint64_t now) {
 static void read_text(struct connection *c, const unsigned char *body, size_t length) {
 	const unsigned char *found = memmem(body, length, EPOCH_KEY, sizeof EPOCH_KEY - 1);
 	size_t key = sizeof EPOCH_KEY - 1;
-	if (found == NULL || (size_t)(body + length - found) < key + DIGITS) return;
+	if (found == nullptr || (size_t)(body + length - found) < key + DIGITS) return;
 	c->epoch = digits(found + key);
 }
 

@@ -25,13 +25,13 @@ struct connection {
 	enum counting counting;
 	struct frame *frames;
 	int frame_count, next_frame;
-	/* Heartbeat that is sent periodically to keep the connection open, or NULL. */
+	/* Heartbeat that is sent periodically to keep the connection open, or nullptr. */
 	unsigned char *heartbeat;
 	size_t heartbeat_length;
 	/* Output that the socket has not accepted yet. */
 	unsigned char *out;
 	size_t out_length, out_capacity;
-	int is_blocked;
+	bool is_blocked;
 	/* Input that has not been processed yet. */
 	unsigned char *in;
 	size_t in_length, in_capacity;
@@ -44,7 +44,7 @@ struct connection {
 /* Message and delivery counts over all connections. */
 struct tally {
 	uint64_t sent, received;
-	int measuring;
+	bool measuring;
 };
 extern struct tally tally;
 
@@ -68,6 +68,6 @@ double own_cpu_s(void);
 void record_latency(uint64_t sent_ms, uint64_t received_ms, uint64_t count);
 void reset_latencies(void);
 double latency_quantile(double share);
-void fail(const char *what);
+[[noreturn]] void fail(const char *what);
 
 #endif

@@ -40,7 +40,7 @@ static void watch(struct connection *c, int operation) {
 }
 
 static void push_out(struct connection *c) {
-	int waits = !flush_out(c);
+	bool waits = !flush_out(c);
 	if (waits == c->is_blocked) return;
 	c->is_blocked = waits;
 	watch(c, EPOLL_CTL_MOD);
@@ -104,8 +104,8 @@ int main(int argc, char **argv) {
 	errno = 0;
 	if (argc != 8) fail("usage: generator PLAN PORT (window N | rate N) WARM_MS MEASURE_MS MAX_MESSAGES");
 	int by_rate = strcmp(argv[3], "rate") == 0;
-	uint64_t amount = strtoull(argv[4], NULL, 10), max_messages = strtoull(argv[7], NULL, 10);
-	uint64_t warm_us = 1000 * strtoull(argv[5], NULL, 10), measure_us = 1000 * strtoull(argv[6], NULL, 10);
+	uint64_t amount = strtoull(argv[4], nullptr, 10), max_messages = strtoull(argv[7], nullptr, 10);
+	uint64_t warm_us = 1000 * strtoull(argv[5], nullptr, 10), measure_us = 1000 * strtoull(argv[6], nullptr, 10);
 	poller = epoll_create1(0);
 	all = read_plan(argv[1], atoi(argv[2]), &all_count);
 	sort_roles();
@@ -120,7 +120,7 @@ int main(int argc, char **argv) {
 			before = tally;
 			cpu_before = own_cpu_s();
 			measure_from = now;
-			tally.measuring = 1;
+			tally.measuring = true;
 		}
 		uint64_t due = by_rate ? (now - began) * amount / 1000000 : tally.received / fan + amount;
 		if (due > tally.sent) publish_some(due - tally.sent, by_rate || publisher_count > 1);
@@ -132,7 +132,7 @@ int main(int argc, char **argv) {
 	       seconds, tally.sent - before.sent, tally.received - before.received,
 	       (own_cpu_s() - cpu_before) / seconds, latency_quantile(.5), latency_quantile(.99));
 	fflush(stdout);
-	tally.measuring = 0;
+	tally.measuring = false;
 	for (uint64_t until = now_us() + DRAIN_US; now_us() < until && tally.received < tally.sent * fan;) serve(10);
 	printf("{\"allSent\":%lu,\"allReceived\":%lu}\n", tally.sent, tally.received);
 	return 0;

@@ -51,7 +51,7 @@ double latency_quantile(double share) {
 	return MAX_LATENCY_MS;
 }
 
-void fail(const char *what) {
+[[noreturn]] void fail(const char *what) {
 	fprintf(stderr, "load generator: %s", what);
 	if (errno != 0) fprintf(stderr, " (%s)", strerror(errno));
 	fputc('\n', stderr);

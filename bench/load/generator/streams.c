@@ -132,8 +132,8 @@ int read_stream_frame(const unsigned char *bytes, size_t length, uint64_t epoch,
 		if (count == 0) r.failed = 1;
 		if (r.failed) break;
 		if (seed) {
-			int measuring = tally.measuring;
-			tally.measuring = 0;
+			bool measuring = tally.measuring;
+			tally.measuring = false;
 			read_times(&r, kind, first, parts, count, now);
 			tally.measuring = measuring;
 		} else tally.received += read_times(&r, kind, first, parts, count, now);

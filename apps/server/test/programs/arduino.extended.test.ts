@@ -40,9 +40,8 @@ describeWith(`${SIMAVR}/parts/uart_pty.h`, "an Arduino Uno in simavr", () => {
 		);
 		execFileSync("avr-gcc", [...uno, ...small, "-o", firmware, ...coreFiles, "-x", "c++", source("ino")]);
 		const libraries = ["-lsimavrparts", "-lsimavr", "-lelf", "-lpthread", "-lutil"];
-		const flags = ["-O2", `-I${SIMAVR}`, `-I${SIMAVR}/parts`, "-o", simulator];
-		// The Rust toolchain on the path has a compiler and a linker that do not find Debian's libraries.
-		execFileSync("gcc", [...flags, source("c"), ...libraries], { env: { PATH: "/usr/bin" } });
+		const flags = ["-std=gnu23", "-O2", `-I${SIMAVR}`, `-I${SIMAVR}/parts`, "-o", simulator];
+		execFileSync("gcc", [...flags, source("c"), ...libraries]);
 		server = await TestServer.launch();
 	}, 180_000);
 
