@@ -31,7 +31,6 @@ export { check, type Finding } from "./recipe/check.ts";
 export type { Recipe, RecipeColumn } from "./recipe/recipe.ts";
 export { rowPaths } from "./recipe/select-rows.ts";
 export { CountedFile } from "./recording/counted-file.ts";
-export { mergeRecipes } from "./recording/import-options.ts";
 export { columnOf, splitFields } from "./recording/recipe-fields.ts";
 export * from "./recording/recording.ts";
 export { beatRuns, beatsOf, gapLimitOf, splitAtGaps } from "./rr/stored-beats.ts";

@@ -209,11 +209,6 @@ function outward({ x, y }: Seat): Seat {
 	outline: 2px solid var(--text-0);
 }
 
-[data-names="none"] .seat:not(:has(:global(.me))),
-.alone .seat {
-	--name-display: none;
-}
-
 @media (min-width: 1000px) and (min-height: 600px) {
 	[data-names="below"]:not(.row) {
 		--name-size: 13px;
@@ -247,6 +242,11 @@ function outward({ x, y }: Seat): Seat {
 
 .row .seat {
 	padding: 6px 12px 20px;
+}
+
+.alone .seat,
+[data-names="none"] .seat:not(:has(:global(.me))) {
+	--name-display: none;
 }
 
 .caption {

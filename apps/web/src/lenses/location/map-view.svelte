@@ -159,10 +159,6 @@ button {
 	color: var(--text-1);
 }
 
-button:hover:not(:disabled) {
-	color: var(--text-0);
-}
-
 button[aria-pressed="true"] {
 	background: var(--accent);
 	color: var(--accent-ink);
@@ -172,6 +168,10 @@ button:disabled {
 	color: var(--text-2);
 	opacity: 0.6;
 	cursor: default;
+}
+
+button:hover:not(:disabled) {
+	color: var(--text-0);
 }
 
 .caption {

@@ -69,7 +69,14 @@ function choose(markers: string): void {
 		<legend class="text-caption">Use only these events. The others neither start nor end a phase.</legend>
 		{#each events as name (name)}
 			<label class="hstack touch-target gap-2"
-				><input type="checkbox" value={name} bind:group={chosen}>{name}</label
+				><input
+					type="checkbox"
+					value={name}
+					bind:checked={
+						() => chosen.includes(name),
+						(isOn) => (chosen = isOn ? [...chosen, name] : chosen.filter((other) => other !== name))
+					}
+				>{name}</label
 			>
 		{/each}
 	</fieldset>

@@ -260,14 +260,6 @@ $effect(() => {
 	}
 }
 
-.view:not([hidden]),
-.surface:not([hidden]) {
-	display: flex;
-	flex: 1;
-	flex-direction: column;
-	min-width: 0;
-}
-
 .view {
 	position: relative;
 	grid-area: main;
@@ -282,6 +274,14 @@ $effect(() => {
 	gap: 12px;
 	width: min(100%, max(420px, 140cqh));
 	margin-inline: auto;
+}
+
+.view:not([hidden]),
+.surface:not([hidden]) {
+	display: flex;
+	flex: 1;
+	flex-direction: column;
+	min-width: 0;
 }
 
 /* During a session, the group's view shows no controls. They appear when the user chooses the view. */

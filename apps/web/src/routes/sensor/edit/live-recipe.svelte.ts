@@ -51,7 +51,7 @@ export class LiveRecipe {
 				return;
 			}
 			const read = await recipeApi.preview(this.#id, this.recipe);
-			const { check } = await import("@sensocto/formats");
+			const { check } = await import("@sensocto/formats/preview");
 			if (turn !== this.#latest) return;
 			const earlier = isSameRecipe(this.recipe, this.#base) ? misfits : [];
 			const all = [...read.misfits, ...earlier];

@@ -90,7 +90,7 @@ export class FileImport {
 		const look = ++this.#look;
 		try {
 			// Loaded on demand, with the first file.
-			const { check, surveyFiles } = await import("@sensocto/formats");
+			const { check, surveyFiles } = await import("@sensocto/formats/preview");
 			const files = this.#files.map(sourceOf);
 			const survey = await surveyFiles(files, { recipe }, Date.now());
 			const key =
@@ -122,7 +122,7 @@ export class FileImport {
 
 	/** Downloads the user's choices and the guesses as one recipe. */
 	async exportRecipe(survey: Survey): Promise<void> {
-		const { mergeRecipes } = await import("@sensocto/formats");
+		const { mergeRecipes } = await import("@sensocto/formats/preview");
 		const recipe = reusable(mergeRecipes(suggestedRecipe(survey), this.#recipe));
 		saveText(JSON.stringify(recipe, null, "\t"), "recipe.json", "application/json");
 	}

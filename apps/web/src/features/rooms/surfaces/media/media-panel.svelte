@@ -261,13 +261,13 @@ const eventsOf = (id: string): RoomEvents => ({
 	color: var(--text-0);
 }
 
-.transport button:hover:enabled {
-	background: var(--surface-2);
-}
-
 .transport button:disabled {
 	cursor: default;
 	opacity: 0.45;
+}
+
+.transport button:hover:enabled {
+	background: var(--surface-2);
 }
 
 input[type="range"] {
