@@ -138,6 +138,18 @@ describe.skipIf(LACKS_NATS)("two nodes", () => {
 		await expect.poll(() => watching.values("depth"), WITHIN).toEqual(span(0, 20));
 	});
 
+	it("include a sample in the history as soon as another node has accepted it", async () => {
+		const source = await device(ann, "prompt");
+		const read = async () =>
+			(await at(b, ann).send("GET", "/api/sensors/prompt/attributes/level/history")).body.v;
+		await source.send([0]);
+		await expect.poll(read, WITHIN).toEqual([0]);
+		for (let level = 1; level < 4; level++) {
+			await source.send([level]);
+			expect(await read()).toEqual(span(0, level + 1));
+		}
+	});
+
 	it("stop two devices with one id from disconnecting each other forever", async () => {
 		const joins = [];
 		for (const [n, server] of [a, b, a, b].entries()) {

@@ -293,3 +293,29 @@ it("rejects bad input with its cause", async () => {
 	});
 	expect(await values(ann, (await save("x", { ...input, field: "y" })).formula.sensor_id)).toEqual([2]);
 });
+
+it("includes a sample in every read as soon as it is accepted, also as the input of a formula", async () => {
+	const device = await joinChannel(ann, "sensor:prompt", {});
+	const start = Date.now() - 60_000;
+	let count = 0;
+	const afterSample = async (path: string) => {
+		await device.push("measurement", {
+			attribute_id: "level",
+			payload: 1,
+			timestamp: start + 1_000 * count++,
+		});
+		return ann.ok("GET", `/api/sensors/${path}`);
+	};
+	const range = `from=${start}&to=${start + 60_000}`;
+	const day = (ms: number) => new Date(ms).toISOString().slice(0, 10);
+	const level = "prompt/attributes/level";
+	expect((await afterSample(`${level}/summary?${range}`)).count).toBe(1);
+	expect((await afterSample(`${level}/history`)).samples).toBe(2);
+	expect((await afterSample(`${level}/history?filter=x*2&clock=server`)).v.slice(0, 3)).toEqual([2, 2, 2]);
+	expect((await afterSample("prompt/extent")).extent).toEqual({ from: start, to: start + 3_000 });
+	const { periods } = await afterSample(`${level}/statistics?from=${day(start)}&to=${day(Date.now())}`);
+	expect(periods.reduce((sum: number, period: { count: number }) => sum + period.count, 0)).toBe(5);
+	const { sensor_id } = await saveFormula(ann, "x * 3", { x: "prompt/level" });
+	const results = await afterSample(`${sensor_id}/attributes/value/history?${range}`);
+	expect(results.v.filter((value: number | null) => value !== null)).toEqual([3, 3, 3, 3, 3, 3]);
+});

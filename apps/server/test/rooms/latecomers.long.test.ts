@@ -16,8 +16,6 @@ beforeAll(async () => {
 afterAll(() => server.stop());
 
 async function levels(reader: Caller, sensorId: string): Promise<number[]> {
-	// The history can lack the last second's samples, whereas an export waits until they are in the database.
-	await reader.send("GET", `/api/export?sensors=${sensorId}`);
 	return (await reader.send("GET", `/api/sensors/${sensorId}/attributes/level/history`)).body.v ?? [];
 }
 

@@ -34,6 +34,7 @@ export function readingPart(
 		registry,
 		audit: audit.log,
 		database: database.ref,
+		flushForRead: mirrors.flushForRead,
 		reads: database.reads,
 		settled: mirrors.flushHistory,
 		stored: { find: (ids) => sensors.removals.stored(ids) },

@@ -10,7 +10,7 @@ import {
 } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { knowsSignal } from "../../policy/computed-values.ts";
-import { intersectRanges, mergeRanges } from "../../policy/grants.ts";
+import { clipRanges, intersectRanges, mergeRanges } from "../../policy/grants.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { ALL_HISTORY, clockRanges, latestRanges, may, readableRanges, seesLatest } from "../../policy/may.ts";
 import type { SensorResource } from "../../policy/resources.ts";
@@ -28,6 +28,8 @@ import { HistorySignal, type HistorySignalContext, type Opening } from "./stored
 export interface SignalOpenerContext extends HistorySignalContext, SignalCatalogueContext {
 	readonly audit: Pick<AuditLog, "recordCopy" | "recordRead">;
 	readonly clock: Pick<Clock, "now">;
+	/** Waits briefly until a sensor's queued samples within ranges of device time are stored. */
+	readonly flushForRead: (sensorId: string, ranges: readonly TimeRange[]) => Promise<unknown>;
 	readonly idResolver: Pick<SensorIdResolver, "resolveForReading">;
 	readonly ownership: Pick<Ownership, "resource">;
 }
@@ -99,6 +101,32 @@ export class SignalOpener {
 
 	constructor(context: SignalOpenerContext) {
 		this.#context = context;
+	}
+
+	/**
+	 * Waits briefly until the accepted samples of a sensor, or of a formula's inputs, are stored. Call it before opening,
+	 * because the permissions can change meanwhile. Only readable samples count, so the delay reveals no others.
+	 *
+	 * @param untilMs The end of the times to read. Earlier samples affect held values and filters, so there is no start.
+	 * @throws SensoctoError `sensor_not_found`
+	 */
+	async awaitQueued(
+		who: Identity,
+		requestedId: string,
+		untilMs: number = ALL_TIME.to,
+		clock: ClockName = "device",
+	): Promise<void> {
+		const { flushForRead, ownership, registry } = this.#context;
+		const { formulaOf, id } = this.#resolve(who, requestedId);
+		const past = { from: ALL_TIME.from, to: Math.min(untilMs, ALL_TIME.to) };
+		const flush = async (sensorId: string): Promise<void> => {
+			const sensor = ownership.resource(sensorId);
+			const periods = formulaOf || clock === "server" ? registry.lookup(sensorId)?.clockPeriods : undefined;
+			const wanted = clipRanges(this.#timelineOf(who, sensor, periods ?? []).toDeviceRanges(past), ALL_TIME);
+			const ranges = intersectRanges(readableRanges(who, sensor, this.#listedOffset(sensorId)), wanted);
+			if (ranges.length > 0) await flushForRead(sensorId, ranges);
+		};
+		await Promise.all((formulaOf ?? [id]).map(flush));
 	}
 
 	/**
@@ -258,6 +286,7 @@ export class SignalOpener {
 	 * @throws SensoctoError `sensor_not_found`, `storage_unavailable`
 	 */
 	async extent(who: Identity, requestedId: string, clock: ClockName = "device"): Promise<TimeRange | null> {
+		await this.awaitQueued(who, requestedId);
 		const { catalogue, readable, sensor, sensorId } = await this.#access(who, requestedId);
 		if (sensor.formulaOf !== undefined) return (await this.openFormula(who, sensorId)).extent();
 		const rows = await catalogue.signals(sensorId);

@@ -1,4 +1,4 @@
-import { type ClockName, SensoctoError } from "@sensocto/protocol";
+import { type ClockName, DAY_MS, SensoctoError } from "@sensocto/protocol";
 import type { FastifyReply } from "fastify";
 import type { SystemLoad } from "../../domain/load/system-load.ts";
 import { filtered } from "../../domain/reading/computed/filtered-signal.ts";
@@ -20,7 +20,12 @@ export interface HistoryAccessContext {
 export interface SignalRequest {
 	readonly identity: Identity;
 	readonly params: { readonly attribute: string; readonly id: string };
-	readonly query: { readonly clock: ClockName; readonly filter?: string | undefined };
+	readonly query: {
+		readonly clock: ClockName;
+		readonly filter?: string | undefined;
+		/** The end of the range: a time in ms, or a date. */
+		readonly to?: number | string | undefined;
+	};
 }
 
 /**
@@ -34,8 +39,11 @@ export async function requestedSignal(
 ): Promise<Signal> {
 	if (load.memoryCritical) throw new SensoctoError("memory_short", { retry_after: MEMORY_RETRY_S });
 	const abort = untilClosed(reply);
+	const toMs = typeof query.to === "number" ? query.to : undefined;
+	// Two days after its start in UTC, a date has ended in every time zone.
+	const untilMs = typeof query.to === "string" ? Date.parse(query.to) + 2 * DAY_MS : toMs;
+	await opener.awaitQueued(identity, params.id, untilMs, query.clock);
 	const signal = await opener.open(identity, params.id, params.attribute, { abort, clock: query.clock });
 	if (query.filter === undefined) return signal;
-	const toMs = "to" in query && typeof query.to === "number" ? query.to : undefined;
 	return filtered(signal, query.filter, { abort, toMs, nowMs: now() });
 }

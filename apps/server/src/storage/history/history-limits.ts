@@ -19,6 +19,11 @@ export const HISTORY = {
 	 * presence events and changed sensor descriptions are written.
 	 */
 	flushMs: 250,
+	/**
+	 * Maximum time that a read waits for queued samples, and the interval between the flushes that reads start, in ms. The
+	 * interval grows with the shard's series. From `lingerMs` on, reads wait for the regular flush.
+	 */
+	reads: { waitMs: 3_000, minPauseMs: 100, pauseMsPerSeries: 10 },
 	/** Number of chunk rows that triggers an immediate flush. */
 	flushRows: 1_000,
 	/** Number of samples in open chunks that triggers an immediate flush. */

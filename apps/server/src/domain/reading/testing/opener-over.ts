@@ -12,6 +12,7 @@ export function openerOver(reader: HistoryReader, more: Partial<SignalOpenerCont
 		audit: { recordCopy: () => {}, recordRead: () => {} },
 		clock: { now: () => Date.now() },
 		database: { get: unused },
+		flushForRead: async () => {},
 		given: { of: () => undefined },
 		idResolver: { resolveForReading: (_who, id) => id },
 		ownership: { resource: (id) => ({ ...PUBLIC, id }) },

@@ -1,11 +1,11 @@
 import { Writable } from "node:stream";
-import { Supervisor } from "@sensocto/supervision";
+import { Supervisor, systemClock } from "@sensocto/supervision";
 import { FakeClock } from "@sensocto/testkit";
 import type pg from "pg";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import type { DatabaseAccess } from "../../../infrastructure/database/database.ts";
 import { silentLogger } from "../../../infrastructure/database/temporary-database.ts";
-import { HISTORY } from "../history-limits.ts";
+import { ALL_TIME, HISTORY } from "../history-limits.ts";
 import type { SeriesDescriptor } from "./descriptors.ts";
 import { RepoReplicatorPool } from "./repo-replicator-pool.ts";
 import type { SensorHandle } from "./sensor-handle.ts";
@@ -31,6 +31,7 @@ let sensor: SensorHandle;
 /** Start times of transactions, in ms since the last call of `forget`. */
 let begun: number[] = [];
 let since = 0;
+let database: "up" | "down" | "frozen";
 
 /** A fake database that accepts everything immediately. */
 const client = {
@@ -62,8 +63,13 @@ function forget(): void {
 
 beforeEach(async () => {
 	clock = new FakeClock();
-	const database = { connect: async () => client, query: client.query };
-	const access = { pool: database as unknown as pg.Pool } as DatabaseAccess;
+	database = "up";
+	const connect = async () => {
+		while (database === "frozen") await new Promise<void>((resolve) => clock.setTimeout(resolve, STEP_MS));
+		if (database === "down") throw new Error("the database is down");
+		return client;
+	};
+	const access = { pool: { connect, query: client.query } as unknown as pg.Pool } as DatabaseAccess;
 	pool = new RepoReplicatorPool({
 		database: { get: () => access },
 		clock,
@@ -87,6 +93,7 @@ beforeEach(async () => {
 });
 
 afterEach(async () => {
+	database = "up";
 	const stopped = supervisor.stop();
 	await pass(1_000);
 	await stopped;
@@ -163,5 +170,67 @@ describe("flush timing", () => {
 		await pass(HISTORY.flushMs + 2 * STEP_MS);
 		expect(begun.length).toBeGreaterThanOrEqual(1);
 		expect(begun[0]).toBeLessThan(HISTORY.lingerMs);
+	});
+});
+
+describe("a read", () => {
+	beforeEach(() => {
+		vi.spyOn(systemClock, "monotonic").mockImplementation(() => clock.monotonic());
+		vi.spyOn(systemClock, "setTimeout").mockImplementation((fn, ms) => clock.setTimeout(fn, ms));
+		vi.spyOn(systemClock, "clearTimeout").mockImplementation((timer) => clock.clearTimeout(timer));
+		return () => vi.restoreAllMocks();
+	});
+
+	/** Returns how long a read waits, in ms. */
+	async function delayMs(): Promise<number> {
+		const start = clock.monotonic();
+		let end: number | undefined;
+		void pool.flushForRead("one", [ALL_TIME]).then(() => (end = clock.monotonic()));
+		while (end === undefined) await pass(STEP_MS);
+		return end - start;
+	}
+
+	it("starts a flush only for queued samples of its sensor and range", async () => {
+		expect(await pool.flushForRead("one", [ALL_TIME])).toBe(false);
+		append();
+		expect(await pool.flushForRead("one", [{ from: 0, to: clock.now() - 1 }])).toBe(false);
+		expect(await pool.flushForRead("another", [ALL_TIME])).toBe(false);
+		expect(await delayMs()).toBeLessThanOrEqual(STEP_MS);
+		expect(pool.metrics()).toMatchObject({ depth: 0, written: 1 });
+	});
+
+	it.each([
+		[1, 2_000 / HISTORY.reads.minPauseMs + 1],
+		[200, 2],
+	])("of a shard with %i series causes at most %i flushes in two seconds", async (count, flushes) => {
+		const all = Array.from({ length: count }, (_, n) => sensor.series({ ...HEART, attributeId: `h${n}` }));
+		await pass(2 * HISTORY.lingerMs);
+		forget();
+		const reads: Promise<boolean>[] = [];
+		for (let at = 0; at < 2_000; at += 50) {
+			if (at % 1_000 === 0 || count === 1) for (const series of all) pool.append(series, clock.now(), 60);
+			reads.push(pool.flushForRead("one", [ALL_TIME]));
+			await pass(50);
+		}
+		expect(begun.length).toBeLessThanOrEqual(flushes);
+		if (count > 1) expect(begun[0]).toBeGreaterThanOrEqual(HISTORY.lingerMs);
+		await pass(HISTORY.lingerMs);
+		expect(await Promise.all(reads)).toContain(true);
+		expect(pool.metrics().depth).toBe(0);
+	});
+
+	it("stops waiting when a flush fails, and does not wait during the outage", async () => {
+		database = "down";
+		append();
+		expect(await delayMs()).toBeLessThanOrEqual(STEP_MS);
+		expect(await pool.flushForRead("one", [ALL_TIME])).toBe(false);
+		expect(pool.metrics().depth).toBe(1);
+	});
+
+	it("waits only once for a frozen database, and for a limited time", async () => {
+		database = "frozen";
+		append();
+		expect(await delayMs()).toBe(HISTORY.reads.waitMs);
+		expect(await pool.flushForRead("one", [ALL_TIME])).toBe(false);
 	});
 });

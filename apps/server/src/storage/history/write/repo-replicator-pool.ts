@@ -1,8 +1,10 @@
+import { HOUR_MS } from "@sensocto/protocol";
 import { type ChildSpec, type Clock, Supervisor, systemClock } from "@sensocto/supervision";
 import type { DatabaseLogger, DatabaseRef } from "../../../infrastructure/database/database.ts";
 import type { WrittenPositions } from "../../../infrastructure/database/replica/written-positions.ts";
 import { uuidV7 } from "../../../infrastructure/database/uuid-v7.ts";
 import { HISTORY } from "../history-limits.ts";
+import type { TimeRange } from "../read/stored-hours.ts";
 import type { DiskReserve } from "../spill/disk-reserve.ts";
 import { Journal } from "../spill/journal.ts";
 import { SpillDirectory } from "../spill/spill-directory.ts";
@@ -14,6 +16,7 @@ import { SyncPacer } from "../spill/sync-pacer.ts";
 import { ChunkPartitions } from "./chunk-partitions.ts";
 import { consistentHash } from "./consistent-hash.ts";
 import type { SensorDescriptor } from "./descriptors.ts";
+import { ReadGate } from "./read-gate.ts";
 import { ReplyGate } from "./reply-gate.ts";
 import { RepoReplicator } from "./repo-replicator.ts";
 import { type RunEnd, type RunEnds, readRunEnds } from "./run-ends.ts";
@@ -95,6 +98,7 @@ export class RepoReplicatorPool {
 	readonly #spills: readonly SpillStore[];
 	readonly #journals: readonly Journal[];
 	readonly #gates = new Map<ShardQueue, ReplyGate>();
+	readonly #readGates: ReadGate[] = [];
 	#quarantine: SpillQuarantine | undefined;
 	readonly #replicators: (RepoReplicator | undefined)[] = [];
 	readonly #sensors = new Map<string, SensorHandle>();
@@ -124,6 +128,8 @@ export class RepoReplicatorPool {
 				queue,
 				new ReplyGate({ ...options, queue, replicator, journal: this.#journals[shard] }),
 			);
+			// It uses real time, so that a stopped clock cannot block a read.
+			this.#readGates.push(new ReadGate({ queue, replicator, clock: systemClock }));
 		}
 	}
 
@@ -309,6 +315,23 @@ export class RepoReplicatorPool {
 		return row?.last_seq ?? 0;
 	}
 
+	/**
+	 * Waits for a flush if a sensor may have queued samples within ranges of device time. See {@link ReadGate}.
+	 * @returns whether it has waited
+	 */
+	async flushForRead(sensorId: string, ranges: readonly TimeRange[]): Promise<boolean> {
+		const sensor = this.#sensors.get(sensorId);
+		const shard = consistentHash(sensorId, this.#queues.length);
+		const gate = this.#readGates[shard]!;
+		if (sensor === undefined || !gate.isOpen) return false;
+		const reaches = (t0: number): boolean =>
+			ranges.some(({ from, to }) => t0 <= to && t0 + HOUR_MS > from);
+		const hasSpilled = sensor.queue.isSpilling || this.#spills[shard]?.isEmpty === false;
+		if (!hasSpilled && !sensor.queue.hasChunk(sensor, reaches)) return false;
+		await gate.wait();
+		return true;
+	}
+
 	/** Resolves when everything appended so far is committed. */
 	async drain(): Promise<void> {
 		await Promise.all(this.#queues.map(reached));
@@ -357,6 +380,7 @@ export class RepoReplicatorPool {
 					reserve: this.#options.spill?.reserve,
 					target: { writerId: this.#writerId, shard, partitions: this.#partitions },
 					onOffline: () => this.#release(),
+					onFailure: () => this.#readGates[shard]!.release(),
 				});
 				this.#replicators[shard] = replicator;
 				return replicator;

@@ -31,6 +31,8 @@ export interface RepoReplicatorOptions {
 	reserve?: Pick<DiskReserve, "release"> | undefined;
 	/** Called after a flush that stored an offline event. */
 	onOffline: () => void;
+	/** Called after a failed flush. */
+	onFailure: () => void;
 }
 
 /**
@@ -209,6 +211,7 @@ export class RepoReplicator implements Worker {
 			if (flush.presence.some(({ what }) => what === "offline")) this.#options.onOffline();
 		} catch (error) {
 			this.#failures += 1;
+			this.#options.onFailure();
 			this.#isolate = isDataRejection(error);
 			// The data may have been rejected because the sensors' database rows were deleted, so upsert the sensors again.
 			if (this.#isolate) for (const { series } of flush?.rows ?? []) queue.descriptions.add(series.sensor);

@@ -15,6 +15,10 @@ export class RowFifo {
 		return this.#rows[this.#head];
 	}
 
+	some(test: (row: SealedRow) => boolean): boolean {
+		return this.#rows.some((row, index) => index >= this.#head && test(row));
+	}
+
 	push(row: SealedRow): void {
 		this.#rows.push(row);
 	}
