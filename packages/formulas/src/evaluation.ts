@@ -1,6 +1,8 @@
 import { Columns } from "./columns.ts";
+import { stepsOf } from "./cost.ts";
 import { indexOfInput } from "./formula-input.ts";
 import type { Plan } from "./language/compile.ts";
+import { BLOCK_ROWS, BLOCK_STEPS } from "./limits.ts";
 import type { Block, Samples, TimeRange } from "./samples.ts";
 import { Thinning } from "./thinning.ts";
 import { Timeline } from "./timeline.ts";
@@ -16,6 +18,9 @@ import { Timeline } from "./timeline.ts";
  * for (const { times, values } of evaluation.advance(batch.times.at(-1))) send(times, values);
  */
 export class Evaluation {
+	/** The cost of the latest block in steps, including the rows that gave no result. */
+	blockSteps = 0;
+	readonly #rowSteps: number;
 	readonly #plan: Plan;
 	readonly #fromMs: number;
 	readonly #timeline: Timeline;
@@ -26,7 +31,8 @@ export class Evaluation {
 	constructor(plan: Plan, fromMs: number, everyMs: number | null) {
 		this.#plan = plan;
 		this.#fromMs = fromMs;
-		this.#timeline = new Timeline(plan);
+		this.#rowSteps = stepsOf(plan);
+		this.#timeline = new Timeline(plan, Math.min(BLOCK_ROWS, Math.ceil(BLOCK_STEPS / this.#rowSteps)));
 		this.#columns = new Columns(plan, this.#timeline);
 		this.#thinning = everyMs === null ? null : new Thinning(everyMs);
 	}
@@ -70,6 +76,7 @@ export class Evaluation {
 		const timeline = this.#timeline;
 		for (let count = timeline.next(throughMs); count > 0; count = timeline.next(throughMs)) {
 			this.#columns.compute(count);
+			this.blockSteps = count * this.#rowSteps;
 			yield this.#resultsOf(count);
 		}
 		this.#advancedMs = Math.max(this.#advancedMs, throughMs);

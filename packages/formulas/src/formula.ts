@@ -1,4 +1,5 @@
 import { DAY_MS, phrase } from "@sensocto/protocol";
+import { bytesOf, stepsOf } from "./cost.ts";
 import { Evaluation } from "./evaluation.ts";
 import { FormulaError } from "./formula-error.ts";
 import { type FormulaInput, indexOfInput, maxGapMsOf } from "./formula-input.ts";
@@ -26,6 +27,8 @@ export class Formula {
 	readonly lead: FormulaInput | null;
 	/** See {@link FormulaOptions.everyMs}. */
 	readonly everyMs: number | null;
+	/** The cost of one result, in steps. A step is one arithmetic operation on one sample. */
+	readonly steps: number;
 	readonly #expression: string;
 	readonly #plan: Plan;
 
@@ -37,6 +40,7 @@ export class Formula {
 		if (everyMs !== null) checkStep(everyMs);
 		this.inputs = inputs.map((input) => ({ ...input }));
 		this.#plan = compile(expression, this.inputs);
+		this.steps = stepsOf(this.#plan);
 		this.#expression = expression;
 		this.everyMs = everyMs;
 		this.lead = this.#plan.lead === null ? null : this.inputs[this.#plan.lead.index]!;
@@ -52,6 +56,11 @@ export class Formula {
 		const input = this.inputs[indexOfInput(this.inputs, name)]!;
 		const holdMs = input === this.lead ? 0 : maxGapMsOf(input);
 		return Math.ceil(this.#plan.lookBackMs + holdMs + (this.everyMs ?? 0));
+	}
+
+	/** Returns the approximate memory of an evaluation in bytes, at the inputs' stated rates or at a higher one in Hz. */
+	bytesAt(rateHz: number): number {
+		return bytesOf(this.#plan, rateHz);
 	}
 
 	/** Starts an evaluation that omits the results before `fromMs`, which belong to the look-back. */

@@ -1,3 +1,4 @@
+export { INPUT_STEPS } from "./cost.ts";
 export type { Evaluation } from "./evaluation.ts";
 export { Formula } from "./formula.ts";
 export { FormulaError, type Span } from "./formula-error.ts";

@@ -74,7 +74,7 @@ export class InputQueue {
 	/** Consumes a block of samples up to `throughMs` and before `beforeMs` as rows, and returns their number. */
 	consumeAsRows(rowTimes: Float64Array, throughMs: number, beforeMs: number): number {
 		const { end, start, times, values } = this.#pending;
-		let stop = Math.min(end, start + BLOCK_ROWS);
+		let stop = Math.min(end, start + rowTimes.length);
 		const isDue = (index: number): boolean => times[index]! <= throughMs && times[index]! < beforeMs;
 		if (stop === start || !isDue(start)) return 0;
 		if (!isDue(stop - 1)) for (stop = start + 1; isDue(stop);) stop++;

@@ -19,3 +19,6 @@ export const FORMULA_LIMITS = {
 
 /** Maximum number of rows that are evaluated together. The columns of a typical formula then fit in the CPU's cache. */
 export const BLOCK_ROWS = 1_024;
+
+/** Maximum cost of a block in steps, which takes about 10 ms. An expensive formula has fewer rows per block. */
+export const BLOCK_STEPS = 1_000_000;

@@ -23,7 +23,7 @@ interface Reader {
  * is empty.
  *
  * @param open opens an input for a range, which includes the look-back
- * @param pause is awaited after each computed block, also in the look-back. It can let other work run, or throw to stop.
+ * @param pause is awaited with the steps of each computed block, also in the look-back. It can let other work run, or throw to stop.
  * @param evaluation a new evaluation of the formula, with which the caller can continue after the range
  * @throws FormulaError if the samples are so dense that a window exceeds its limit
  * @example
@@ -34,7 +34,7 @@ export async function* readFormula(
 	formula: Formula,
 	{ from, until }: TimeRange,
 	open: (name: string, range: TimeRange) => InputSource | Promise<InputSource>,
-	pause?: () => Promise<void> | void,
+	pause?: (steps: number) => Promise<void> | void,
 	evaluation: Evaluation = formula.start(from),
 ): AsyncGenerator<Block, void, void> {
 	const readers: Reader[] = [];
@@ -52,7 +52,7 @@ export async function* readFormula(
 			for (const block of evaluation.advance(Math.min(behind.completeMs, until))) {
 				const count = block.times.at(-1) === until ? block.times.length - 1 : block.times.length;
 				if (count > 0) yield { times: block.times.slice(0, count), values: block.values.slice(0, count) };
-				await pause?.();
+				await pause?.(evaluation.blockSteps);
 			}
 		}
 	} finally {

@@ -1,6 +1,5 @@
 import { InputQueue } from "./input-queue.ts";
 import type { Plan } from "./language/compile.ts";
-import { BLOCK_ROWS } from "./limits.ts";
 import type { Samples, TimeRange } from "./samples.ts";
 
 /** How long the other inputs' samples are kept for a leading input that is late, in ms. */
@@ -22,7 +21,7 @@ interface HiddenRange extends TimeRange {
  */
 export class Timeline {
 	/** The times of the current block. Each input has its values in its `column`. */
-	readonly times = new Float64Array(BLOCK_ROWS);
+	readonly times: Float64Array;
 	readonly inputs: readonly InputQueue[];
 	readonly #plan: Plan;
 	readonly #lead: InputQueue | null;
@@ -32,7 +31,8 @@ export class Timeline {
 	/** No further row can have this time or an earlier one. */
 	#settledMs = Number.NEGATIVE_INFINITY;
 
-	constructor(plan: Plan) {
+	constructor(plan: Plan, blockRows: number) {
+		this.times = new Float64Array(blockRows);
 		this.#plan = plan;
 		this.inputs = plan.inputs.map((input) => new InputQueue(input));
 		this.#lead = plan.lead === null ? null : this.inputs[plan.lead.index]!;
@@ -100,7 +100,7 @@ export class Timeline {
 
 	#fillAtChanges(throughMs: number, beforeMs: number): number {
 		let previousMs = this.#settledMs;
-		for (let row = 0; row < BLOCK_ROWS; row++) {
+		for (let row = 0; row < this.times.length; row++) {
 			let time = this.#nextTick(previousMs);
 			for (const input of this.inputs) time = Math.min(time, input.nextChange(previousMs));
 			if (time > throughMs || time >= beforeMs) return row;
@@ -108,7 +108,7 @@ export class Timeline {
 			for (const input of this.inputs) input.column[row] = input.consume(time);
 			previousMs = time;
 		}
-		return BLOCK_ROWS;
+		return this.times.length;
 	}
 
 	#nextTick(afterMs: number): number {

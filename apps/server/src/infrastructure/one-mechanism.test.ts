@@ -71,7 +71,11 @@ const RULES = [
 	{
 		instead: "Threads",
 		pattern: /from "(node:)?worker_threads"/,
-		except: ["infrastructure/thread-pool.ts", "infrastructure/threads.ts"],
+		except: [
+			"infrastructure/shared-threads.ts",
+			"infrastructure/thread-pool.ts",
+			"infrastructure/threads.ts",
+		],
 	},
 ];
 

@@ -1,19 +1,18 @@
 import { DAY_MS, phrase, SensoctoError } from "@sensocto/protocol";
 import type { FairQueueOptions } from "./fair-queue.ts";
+import { WORK_RESOURCES } from "./work-queue.ts";
 
 /** The limits of one lane. `concurrency` is its maximum number of threads, busy or idle. */
 export type LaneLimits = Omit<FairQueueOptions, "clock">;
 
-const ANALYSIS_THREADS = 4;
-
 const serverFull = (): Error => new SensoctoError("server_full", { of: phrase`memory`, retry_after: 5 });
 
-/** Many may wait, because a whole group opens its results at the same time. */
-const ANALYSES: LaneLimits = {
-	concurrency: ANALYSIS_THREADS,
+/** The queue of heavy work admits these jobs, so none of them waits in its lane. */
+const HEAVY: LaneLimits = {
+	concurrency: WORK_RESOURCES.threads.all,
 	limit: 256,
 	waitMs: 20_000,
-	busy: () => new SensoctoError("too_many_analyses", { limit: ANALYSIS_THREADS }),
+	busy: serverFull,
 };
 
 /**
@@ -24,8 +23,9 @@ const ANALYSES: LaneLimits = {
  */
 export const THREAD_LANES = {
 	messages: { concurrency: 2, limit: 1_000, waitMs: 120_000, busy: serverFull },
-	analyses: ANALYSES,
-	exports: ANALYSES,
+	analyses: HEAVY,
+	/** Its jobs share the threads; see `SharedThreads`. */
+	exports: HEAVY,
 	/** `Imports` has a queue of its own, because most of an import's work follows the parsing. */
 	imports: { concurrency: 1, limit: 1_000, waitMs: DAY_MS, busy: serverFull },
 	/** Rare jobs of a few seconds: long scenarios and the API description. */

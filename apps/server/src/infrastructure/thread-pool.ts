@@ -14,6 +14,8 @@ export interface Thread {
 	readonly worker: Worker;
 	/** Set to 1 when the result of a call has been posted. */
 	readonly isAnswered: Int32Array;
+	/** The error that has stopped it. */
+	error?: Error;
 }
 
 /** The threads of one lane, and the queue of the jobs that wait for them. */
@@ -22,8 +24,12 @@ export class ThreadPool {
 	readonly queue: FairQueue;
 	/** The idle threads with the timers that stop them, the longest idle first. */
 	readonly #idle = new Map<Thread, NodeJS.Timeout>();
+	/** The user of each job, for each thread that is shared. */
+	readonly #shared = new Map<Thread, string[]>();
+	readonly #maxThreads: number;
 
 	constructor(limits: LaneLimits) {
+		this.#maxThreads = limits.concurrency;
 		this.queue = new FairQueue({ ...limits, clock: systemClock });
 	}
 
@@ -40,6 +46,26 @@ export class ThreadPool {
 		this.#wake(thread);
 		thread.urls.add(url);
 		return thread;
+	}
+
+	/**
+	 * Returns a thread for a job that shares it, and needs no slot. A user's jobs share one thread, so they delay no other
+	 * user while one is free.
+	 */
+	join(url: string, user: string): Thread {
+		const shared = [...this.#shared].sort(([, a], [, b]) => a.length - b.length);
+		const [thread, users] =
+			shared.find(([, users]) => users.includes(user)) ??
+			(shared.length < this.#maxThreads ? [this.acquire(url), []] : shared[0]!);
+		this.#shared.set(thread, [...users, user]);
+		return thread;
+	}
+
+	/** Reverts a call of {@link join}. */
+	leave(thread: Thread, user: string): void {
+		const users = this.#shared.get(thread) ?? [];
+		if (users.length > 1) users.splice(users.indexOf(user), 1);
+		else if (this.#shared.delete(thread)) this.release(thread);
 	}
 
 	/** Keeps a thread for the next job. */
@@ -62,6 +88,12 @@ export class ThreadPool {
 	#start(url: string): Thread {
 		const isAnswered = new Int32Array(new SharedArrayBuffer(4));
 		const worker = new Worker(new URL(url), { execArgv: ownCodeOptions(), workerData: { isAnswered } });
-		return { urls: new Set([url]), worker, isAnswered };
+		const thread: Thread = { urls: new Set([url]), worker, isAnswered };
+		worker.on("error", (error: Error) => {
+			thread.error = error;
+			this.#shared.delete(thread);
+			this.#wake(thread);
+		});
+		return thread;
 	}
 }

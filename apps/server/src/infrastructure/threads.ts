@@ -1,13 +1,14 @@
 import { on } from "node:events";
-import { parentPort, receiveMessageOnPort, workerData } from "node:worker_threads";
+import { type MessagePort, parentPort, receiveMessageOnPort, workerData } from "node:worker_threads";
 import { type ErrorCode, SensoctoError } from "@sensocto/protocol";
 import { getOrInsert } from "./get-or-insert.ts";
+import type { Work } from "./heavy-work.ts";
 import { type LaneName, THREAD_LANES } from "./thread-lanes.ts";
 import { ThreadPool } from "./thread-pool.ts";
 
 /** Functions of the main thread that a job may call. Their arguments and results are copied. */
 // biome-ignore lint/suspicious/noExplicitAny: matches functions with any parameters
-type Calls = Readonly<Record<string, (...parameters: any[]) => unknown>>;
+export type Calls = Readonly<Record<string, (...parameters: any[]) => unknown>>;
 
 /** {@link Calls} as a job sees them: each one blocks its thread until the result has arrived. */
 export type Blocking<C extends Calls> = {
@@ -18,8 +19,8 @@ export type Blocking<C extends Calls> = {
 export type CopiedError = Pick<SensoctoError, "details"> & { readonly code: ErrorCode };
 
 type Outcome = { readonly value: unknown } | { readonly error: CopiedError };
-type ToThread = { readonly url: string; readonly input: unknown };
-type FromThread = Outcome | { readonly call: string; readonly parameters: unknown[] };
+export type ToThread = { readonly url: string; readonly input: unknown; readonly port?: MessagePort };
+export type FromThread = Outcome | { readonly call: string; readonly parameters: unknown[] };
 
 /** Options of one job. */
 export interface ThreadJobOptions {
@@ -27,12 +28,18 @@ export interface ThreadJobOptions {
 	readonly caller?: string | null | undefined;
 	/** Stops the job's thread. */
 	readonly signal?: AbortSignal;
+	/** Replaces the other options for an analysis, which waits in the queue of heavy work. */
+	readonly work?: Work;
 }
 
 const pools = new Map<LaneName, ThreadPool>();
 
+/** Returns the threads of a lane. */
+export const poolOf = (lane: LaneName): ThreadPool =>
+	getOrInsert(pools, lane, () => new ThreadPool(THREAD_LANES[lane]));
+
 /** The functions that run a job and post its outcome, by the URL of their module. */
-const jobs = new Map<string, (input: unknown) => Promise<void>>();
+export const jobs = new Map<string, (input: unknown, port?: MessagePort) => Promise<void>>();
 
 const BLOCKING_CALLS = new Proxy(
 	{},
@@ -51,9 +58,9 @@ const BLOCKING_CALLS = new Proxy(
 
 // Only the threads of a pool have this field.
 if (workerData?.isAnswered !== undefined)
-	parentPort!.on("message", async ({ input, url }: ToThread) => {
+	parentPort!.on("message", async ({ input, port, url }: ToThread) => {
 		if (!jobs.has(url)) await import(url);
-		await jobs.get(url)!(input);
+		await jobs.get(url)!(input, port);
 	});
 
 /**
@@ -77,7 +84,7 @@ export class Threads<Input, C extends Calls, Result> {
 		buffersOf: (result: Result) => ArrayBuffer[] = () => [],
 	) {
 		this.#url = url;
-		this.#pool = getOrInsert(pools, lane, () => new ThreadPool(THREAD_LANES[lane]));
+		this.#pool = poolOf(lane);
 		jobs.set(url, async (input) => {
 			const outcome = await wrap(() => job(input as Input, BLOCKING_CALLS as Blocking<C>));
 			parentPort!.postMessage(outcome, "value" in outcome ? buffersOf(outcome.value as Result) : []);
@@ -94,17 +101,19 @@ export class Threads<Input, C extends Calls, Result> {
 
 	/**
 	 * Like {@link run}, for a job whose input is read only when a thread is free.
-	 * @param work may call `run` once, and must not start another job of the same lane
+	 * @param task may call `run` once, and must not start another job of the same lane
 	 */
 	withThread<T>(
-		{ caller, signal }: ThreadJobOptions,
-		work: (run: (input: Input, calls: C) => Promise<Result>) => Promise<T>,
+		{ caller, work, signal = work?.signal }: ThreadJobOptions,
+		task: (run: (input: Input, calls: C) => Promise<Result>) => Promise<T>,
 	): Promise<T> {
 		const run = (input: Input, calls: C): Promise<Result> => this.#run(input, calls, signal);
-		return this.#pool.queue.run(caller ?? "", () => work(run));
+		const start = (): Promise<T> => this.#pool.queue.run(caller ?? "", () => task(run));
+		return work === undefined ? start() : work.holding("threads", start);
 	}
 
 	async #run(input: Input, calls: C, signal: AbortSignal | undefined): Promise<Result> {
+		signal?.throwIfAborted();
 		const thread = this.#pool.acquire(this.#url);
 		const { isAnswered, worker } = thread;
 		let outcome: Outcome | undefined;
@@ -130,7 +139,7 @@ export class Threads<Input, C extends Calls, Result> {
 }
 
 /** Any error other than a {@link SensoctoError} is a bug, and stops the thread. */
-async function wrap(work: () => unknown): Promise<Outcome> {
+export async function wrap(work: () => unknown): Promise<Outcome> {
 	try {
 		return { value: await work() };
 	} catch (error) {
@@ -139,7 +148,8 @@ async function wrap(work: () => unknown): Promise<Outcome> {
 	}
 }
 
-function unwrap(outcome: Outcome): unknown {
+/** Returns the value of an outcome, or throws its error. */
+export function unwrap(outcome: Outcome): unknown {
 	if ("error" in outcome) throw new SensoctoError(outcome.error.code, outcome.error.details);
 	return outcome.value;
 }

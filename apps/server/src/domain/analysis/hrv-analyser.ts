@@ -1,7 +1,8 @@
 import { type ClockName, phrase, SensoctoError } from "@sensocto/protocol";
 import { preferCorrected } from "@sensocto/results";
 import type { Waveform } from "@sensocto/signals";
-import { type Identity, personOf } from "../../policy/identity.ts";
+import type { Work } from "../../infrastructure/heavy-work.ts";
+import type { Identity } from "../../policy/identity.ts";
 import { servePages } from "../exports/signal-pages.ts";
 import { openExcerpts } from "../reading/excerpt.ts";
 import type { TimeRange } from "../reading/signal.ts";
@@ -37,13 +38,14 @@ export class HrvAnalyser {
 	}
 
 	/** @throws SensoctoError `cannot_analyse`, `too_many_analyses`, and the errors of {@link openExcerpts} */
-	analyse(who: Identity, request: HrvRequest): Promise<SensorHrv> {
-		return hrvThreads.withThread({ caller: personOf(who)?.id }, async (run) => {
+	analyse(who: Identity, request: HrvRequest, work: Work): Promise<SensorHrv> {
+		return hrvThreads.withThread({ work }, async (run) => {
 			const { attributeId, clock, range, sensorId, ...job } = request;
 			const attributeIds = attributeId === undefined ? undefined : [attributeId];
 			const all = await openExcerpts(this.#opener, who, sensorId, range, {
 				attributeIds,
 				clock,
+				work,
 				pageSamples: PAGE_SAMPLES,
 			});
 			const signals = await preferCorrected(all);

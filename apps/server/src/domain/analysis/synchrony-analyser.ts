@@ -3,7 +3,8 @@ import { HOUR_MS, phrase, SensoctoError, SYNCHRONY_LIMITS, type SynchronyKind } 
 import type { StoredSynchrony } from "@sensocto/protocol/schemas";
 import { preferCorrected } from "@sensocto/results";
 import type { SessionPart } from "@sensocto/signals";
-import { type Identity, personOf } from "../../policy/identity.ts";
+import type { Work } from "../../infrastructure/heavy-work.ts";
+import type { Identity } from "../../policy/identity.ts";
 import { type SignalInfo, servePages } from "../exports/signal-pages.ts";
 import { openExcerpts } from "../reading/excerpt.ts";
 import type { TimeRange } from "../reading/signal.ts";
@@ -46,6 +47,7 @@ export class SynchronyAnalyser {
 	async analyse(
 		who: Identity,
 		{ clockOffsets, kind, parts, range, sensorIds, stepMs }: SynchronyRequest,
+		work: Work,
 	): Promise<StoredSynchrony> {
 		const count = new Set(sensorIds).size;
 		if (count > SYNCHRONY_LIMITS.members)
@@ -57,12 +59,13 @@ export class SynchronyAnalyser {
 			throw new SensoctoError("cannot_analyse", {
 				received: phrase`The synchrony of ${count} sensors can cover at most ${hours} hours`,
 			});
-		return synchronyThreads.withThread({ caller: personOf(who)?.id }, async (run) => {
+		return synchronyThreads.withThread({ work }, async (run) => {
 			const members = new Map<string, { sensorId: string; signal: ExportedSignal | undefined }>();
 			for (const requestedId of new Set(sensorIds)) {
 				const all = await openExcerpts(this.#opener, who, requestedId, neededRange(range), {
 					clock: "server",
 					clockOffsets,
+					work,
 				});
 				const signals = kind === "respiration" ? all : await preferCorrected(all);
 				const suitable = signals.filter(({ attributeType }) => attributeType === COMPARED_TYPES[kind]);

@@ -1,6 +1,7 @@
 import { type PackedFiles, zip } from "@sensocto/formats";
 import { SensoctoError } from "@sensocto/protocol";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
+import type { Work } from "../../infrastructure/heavy-work.ts";
 import { actorOf, type Identity } from "../../policy/identity.ts";
 import { isOwnData } from "../../policy/own-data.ts";
 import { ALL_TIME, firstTime } from "../reading/signal.ts";
@@ -33,7 +34,7 @@ export class PersonalArchive {
 	 * @param account The content of `account.json`.
 	 * @throws SensoctoError `storage_unavailable`
 	 */
-	async write(who: Identity, account: object): Promise<AsyncGenerator<Uint8Array>> {
+	async write(who: Identity, account: object, work: Work): Promise<AsyncGenerator<Uint8Array>> {
 		const { opener } = this.#context;
 		await opener.catalogue().settle();
 		const files: PackedFiles = new Map([["account.json", [JSON.stringify(account, null, "\t")]]]);
@@ -47,7 +48,7 @@ export class PersonalArchive {
 				const name = `${files.size}-${id.replace(/[^\w.-]+/g, "-").slice(0, MAX_NAME_LENGTH)}`;
 				files.set(
 					`samples/${name}.csv`,
-					this.#samples(who, id, attributeIds.slice(start, start + MAX_SIGNALS)),
+					this.#samples(who, id, attributeIds.slice(start, start + MAX_SIGNALS), work),
 				);
 			}
 		}
@@ -71,7 +72,12 @@ export class PersonalArchive {
 		return [...new Set(ids)].filter((id) => isOwnData(who, ownership.resource(id))).sort();
 	}
 
-	async *#samples(who: Identity, id: string, attributeIds: string[]): AsyncGenerator<string | Uint8Array> {
+	async *#samples(
+		who: Identity,
+		id: string,
+		attributeIds: string[],
+		work: Work,
+	): AsyncGenerator<string | Uint8Array> {
 		const file = this.#context.exports.write(who, {
 			sensorIds: [id],
 			attributeIds,
@@ -82,6 +88,7 @@ export class PersonalArchive {
 			isCorrected: false,
 			keepsDetails: true,
 			isCheck: false,
+			work,
 		});
 		yield* (await file.catch(unlessDeleted)) ?? [];
 	}

@@ -24,9 +24,10 @@ export function servePages(signals: readonly ExportedSignal[]): [SignalInfo[], P
 }
 
 /** Restores a signal in the thread. */
-export function withPages(info: SignalInfo, { page }: Blocking<PageCalls>): ExportedSignal {
+export function withPages(info: SignalInfo, { page }: PageCalls | Blocking<PageCalls>): ExportedSignal {
 	async function* read(): AsyncGenerator<SamplePage> {
-		for (let each = page(info.index, true); each !== undefined; each = page(info.index, false)) yield each;
+		for (let each = await page(info.index, true); each !== undefined; each = await page(info.index, false))
+			yield each;
 	}
 	return { ...info, read };
 }

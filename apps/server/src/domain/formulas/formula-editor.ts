@@ -3,6 +3,7 @@ import { DAY_MS, phrase, SensoctoError } from "@sensocto/protocol";
 import type { FormulaChange, FormulaPreviewRequest, FormulaRequest } from "@sensocto/protocol/schemas";
 import type { Clock } from "@sensocto/supervision";
 import type { UpgradeGate } from "../../infrastructure/database/upgrade-gate.ts";
+import type { Work } from "../../infrastructure/heavy-work.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { fieldNamesOf, numberOf } from "../reading/computed/input-source.ts";
 import { samplingOf } from "../reading/computed/sampling.ts";
@@ -61,13 +62,13 @@ export class FormulaEditor {
 	async preview(
 		who: Identity,
 		request: FormulaPreviewRequest,
-		abort: AbortSignal,
+		work: Work,
 	): Promise<{ inputs: SavedInput[]; history: Overview | null }> {
 		const { every_ms: everyMs = null, expression } = request;
 		const inputs = await this.#measure(who, request.inputs);
 		if (expression === undefined) return { inputs, history: null };
 		const draft = { sensorId: "", name: "", unit: null, expression, everyMs, inputs };
-		const signal = await this.#context.reader.compute(who, draft, abort);
+		const signal = await this.#context.reader.compute(who, draft, work);
 		const extent = await signal.extent();
 		const to = request.to ?? extent?.to ?? this.#context.clock.now();
 		const from = request.from ?? Math.max(to - previewMs(draft), Math.min(extent?.from ?? to, to - 1));

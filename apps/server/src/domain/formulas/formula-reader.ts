@@ -1,5 +1,6 @@
 import { NUMERIC, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
+import type { Work } from "../../infrastructure/heavy-work.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { ComputedSignal } from "../reading/computed/computed-signal.ts";
 import type { ComputedInput } from "../reading/computed/input-source.ts";
@@ -29,20 +30,20 @@ export class FormulaReader {
 		this.#context = context;
 	}
 
-	readonly open: OpenFormula = async (who, sensorId, abort) => {
+	readonly open: OpenFormula = async (who, sensorId, work) => {
 		const { statuses, store } = this.#context;
 		const formula = store.ofSensor(sensorId);
 		if (formula === undefined) throw new SensoctoError("sensor_not_found", { sensor_id: sensorId });
 		const { input } = await statuses.check(formula);
 		if (input !== null) return new EmptySignal(describe(formula), input);
-		return this.compute(who, store.ofSensor(sensorId) ?? formula, abort);
+		return this.compute(who, store.ofSensor(sensorId) ?? formula, work);
 	};
 
 	/** Returns the results of a formula, which need not be saved. @throws SensoctoError those of {@link openInputs} */
-	async compute(who: Identity, draft: Draft & { sensorId: string }, abort?: AbortSignal): Promise<Signal> {
-		const inputs = await this.openInputs(who, draft);
+	async compute(who: Identity, draft: Draft & { sensorId: string }, work?: Work): Promise<Signal> {
+		const inputs = await this.openInputs(who, draft, work);
 		return new ComputedSignal({
-			abort,
+			work,
 			inputs,
 			formula: compile(draft),
 			description: describe(draft),
@@ -54,10 +55,10 @@ export class FormulaReader {
 	 * Opens the inputs. They are on the server's clock, and so are the results.
 	 * @throws SensoctoError `sensor_not_found`, `attribute_not_found`, `storage_unavailable`
 	 */
-	async openInputs(who: Identity, definition: Definition): Promise<OpenedInputs> {
+	async openInputs(who: Identity, definition: Definition, work?: Work): Promise<OpenedInputs> {
 		const inputs = new Map<string, ComputedInput>();
 		for (const { attributeId, field, followsGap, followsRate, name, sensorId } of definition.inputs) {
-			const signal = await this.#context.opener.open(who, sensorId, attributeId, { clock: "server" });
+			const signal = await this.#context.opener.open(who, sensorId, attributeId, { clock: "server", work });
 			// This throws if the signal does not exist.
 			await signal.describe();
 			inputs.set(name, { signal, field, followsGap, followsRate });

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { ListenerSet, SensoctoError } from "@sensocto/protocol";
+import { ListenerSet, phrase, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { type Kysely, type Selectable, sql } from "kysely";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
@@ -137,7 +137,8 @@ export class FormulaStore {
 		const limit = {
 			rows: sql`formulas where owner_id = ${owner}`,
 			max: FORMULA_QUOTA.formulas,
-			error: () => new SensoctoError("too_many_formulas", { limit: FORMULA_QUOTA.formulas, of: "formulas" }),
+			error: () =>
+				new SensoctoError("too_many_formulas", { limit: FORMULA_QUOTA.formulas, of: phrase`formulas` }),
 		};
 		const row = await withinLimits(this.#kysely, [limit], async (transaction) => {
 			const written = await write(transaction);

@@ -25,6 +25,7 @@ import { FormulaStore } from "./formula-store.ts";
 import { formulaView } from "./formula-view.ts";
 import { FormulaBacklogs } from "./live/formula-backlogs.ts";
 import { FormulaRuns } from "./live/formula-runs.ts";
+import { liveBudgets } from "./live/live-budget.ts";
 import { affectedResults, inputSensorIds, type SavedFormula } from "./saved-formula.ts";
 
 interface Dependencies {
@@ -145,6 +146,7 @@ export function formulasPart(
 		new FormulaRuns({
 			...shared,
 			backlogs,
+			budgetOf: liveBudgets(clock),
 			log,
 			reader,
 			retries,

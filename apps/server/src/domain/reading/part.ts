@@ -1,4 +1,5 @@
 import type { DatabasePart } from "../../infrastructure/database/part.ts";
+import { processQueue } from "../../infrastructure/heavy-work.ts";
 import type { Base } from "../../part.ts";
 import type { AuditPart } from "../../storage/audit/part.ts";
 import type { HistoryPart } from "../../storage/history/part.ts";
@@ -40,7 +41,17 @@ export function readingPart(
 		stored: { find: (ids) => sensors.removals.stored(ids) },
 		summaryOf: (id) => sensors.directory.peek()?.get(id),
 	});
-	return parts.make({}, { opener, storedTimes: new StoredTimes(reader) });
+	return parts.make(
+		{
+			metrics: (telemetry) =>
+				telemetry.gauge(
+					"sensocto_heavy_jobs",
+					"Jobs of heavy work that run, wait or are paused",
+					() => processQueue.jobs,
+				),
+		},
+		{ opener, storedTimes: new StoredTimes(reader) },
+	);
 }
 
 export type ReadingPart = ReturnType<typeof readingPart>;

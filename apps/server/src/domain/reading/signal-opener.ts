@@ -9,6 +9,7 @@ import {
 	SensoctoError,
 } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
+import type { Work } from "../../infrastructure/heavy-work.ts";
 import { knowsSignal } from "../../policy/computed-values.ts";
 import { clipRanges, intersectRanges, mergeRanges } from "../../policy/grants.ts";
 import type { Identity } from "../../policy/identity.ts";
@@ -38,8 +39,8 @@ export interface SignalOpenerContext extends HistorySignalContext, SignalCatalog
 export interface SignalOptions {
 	/** The clock of all times. Default: the device's. A formula is always on the server's. */
 	readonly clock?: ClockName | undefined;
-	/** Aborts when the caller has left, which stops a formula. */
-	readonly abort?: AbortSignal | undefined;
+	/** The job that pays for the reads, and whose end stops them. Without one, they wait in no queue. */
+	readonly work?: Work | undefined;
 }
 
 /** Options for opening the signals of a sensor. */
@@ -75,7 +76,7 @@ export interface OpenedSensor {
 }
 
 /** Opens the only signal of a formula's sensor, for a caller who may read it. */
-export type OpenFormula = (who: Identity, sensorId: string, abort?: AbortSignal) => Promise<Signal>;
+export type OpenFormula = (who: Identity, sensorId: string, work?: Work) => Promise<Signal>;
 
 /** A caller's access to one sensor. */
 interface Access extends Omit<Opening, "attributeId"> {
@@ -139,11 +140,11 @@ export class SignalOpener {
 		who: Identity,
 		requestedId: string,
 		name: string,
-		{ abort, clock }: SignalOptions = {},
+		{ clock, work }: SignalOptions = {},
 	): Promise<Signal> {
 		const access = await this.#access(who, requestedId);
 		if (access.sensor.formulaOf !== undefined) {
-			const results = await this.openFormula(who, access.sensorId, abort);
+			const results = await this.openFormula(who, access.sensorId, work);
 			if (results.attributeId === name) return results;
 			throw new SensoctoError("attribute_not_found", { attribute_id: name });
 		}
@@ -153,7 +154,7 @@ export class SignalOpener {
 		const onRead = (): void => this.#context.audit.recordRead(who, access.sensor);
 		const timeline =
 			clock === "server" ? await this.timeline(who, access.sensorId, access.catalogue) : undefined;
-		return this.#signal({ ...access, attributeId, name, onRead }, timeline);
+		return this.#signal({ ...access, attributeId, name, onRead, work }, timeline);
 	}
 
 	/**
@@ -238,7 +239,7 @@ export class SignalOpener {
 		requestedId: string,
 		options: Omit<SensorOptions, "isAudited"> = {},
 	): Promise<OpenedSensor | undefined> {
-		const { attributeIds, catalogue = this.catalogue(), clock, clockOffsets, recorded } = options;
+		const { attributeIds, catalogue = this.catalogue(), clock, clockOffsets, recorded, work } = options;
 		const { audit, ownership } = this.#context;
 		const { formulaOf, id } = this.#resolve(who, requestedId);
 		if (formulaOf !== undefined) return this.#formulaForCopy(who, id, options);
@@ -262,7 +263,7 @@ export class SignalOpener {
 		}
 		if (readable.length === 0) throw new SensoctoError("history_not_shared");
 		const statedOffsetMs = recordedOffsetMs ?? offsetAtEnd(who, sensor, periods);
-		const access = { catalogue, readable, sensor, statedOffsetMs, who, sensorId: id };
+		const access = { catalogue, readable, sensor, statedOffsetMs, who, work, sensorId: id };
 		const signals: Signal[] = [];
 		for (const row of rows) {
 			const opening = { ...access, row, attributeId: row.attribute_id };
@@ -285,10 +286,14 @@ export class SignalOpener {
 	 * Returns the range that covers the extents of all of a sensor's signals, or null if they have no readable sample.
 	 * @throws SensoctoError `sensor_not_found`, `storage_unavailable`
 	 */
-	async extent(who: Identity, requestedId: string, clock: ClockName = "device"): Promise<TimeRange | null> {
+	async extent(
+		who: Identity,
+		requestedId: string,
+		{ clock, work }: SignalOptions = {},
+	): Promise<TimeRange | null> {
 		await this.awaitQueued(who, requestedId);
 		const { catalogue, readable, sensor, sensorId } = await this.#access(who, requestedId);
-		if (sensor.formulaOf !== undefined) return (await this.openFormula(who, sensorId)).extent();
+		if (sensor.formulaOf !== undefined) return (await this.openFormula(who, sensorId, work)).extent();
 		const rows = await catalogue.signals(sensorId);
 		const extentOf = (within: TimeRange) =>
 			catalogue.extent(sensorId, rows, intersectRanges(readable, [within]));
@@ -356,10 +361,10 @@ export class SignalOpener {
 	async #formulaForCopy(
 		who: Identity,
 		id: string,
-		{ abort, attributeIds }: SensorOptions,
+		{ attributeIds, work }: SensorOptions,
 	): Promise<OpenedSensor | undefined> {
 		const { audit, ownership } = this.#context;
-		const signal = await this.openFormula(who, id, abort);
+		const signal = await this.openFormula(who, id, work);
 		if (attributeIds?.includes(signal.attributeId) === false) return undefined;
 		const inputIds = signal.readable.length === 0 ? [] : (ownership.resource(id).formulaOf ?? []);
 		return {

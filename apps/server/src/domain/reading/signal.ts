@@ -26,6 +26,8 @@ export type { Minute, TimeRange };
  * 6. Opening does not prove that the signal exists. Each method can throw `attribute_not_found`, and also `storage_busy`,
  *    `storage_unavailable` and `history_file_missing`. A computed signal can also throw `invalid_expression`, and
  *    `too_many_samples` from {@link overview} and {@link minutes}.
+ * 7. If it was opened with a `Work`, its pages, minutes and computations wait in the queue of heavy work. They can then
+ *    throw `too_many_analyses`, and `disconnected` once the job has ended.
  *
  * @example
  * const signal = await opener.open(who, "bathroom", "humidity");

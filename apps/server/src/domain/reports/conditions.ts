@@ -3,8 +3,9 @@ import { HOUR_MS } from "@sensocto/protocol";
 import type { ConditionReport } from "@sensocto/protocol/schemas";
 import { beatSourceOf, found, measure, readTracks, withheld } from "@sensocto/results";
 import type { TimeRange } from "@sensocto/signals";
+import type { Work } from "../../infrastructure/heavy-work.ts";
 import { Threads } from "../../infrastructure/threads.ts";
-import { type Identity, personOf, withListedIds } from "../../policy/identity.ts";
+import { type Identity, withListedIds } from "../../policy/identity.ts";
 import { type PageCalls, type SignalInfo, servePages, withPages } from "../exports/signal-pages.ts";
 import type { ImportStore } from "../imports/import-store.ts";
 import { openExcerpts } from "../reading/excerpt.ts";
@@ -81,10 +82,11 @@ export async function conditionReport(
 	who: Identity,
 	query: ConditionQuery,
 	range: TimeRange,
+	work: Work,
 ): Promise<ConditionReport> {
 	const { attribute, markers = [], sensors } = query;
 	const read = (id: string, within = range) =>
-		openExcerpts(opener, withListedIds(who), id, within, { clock: "server" });
+		openExcerpts(opener, withListedIds(who), id, within, { clock: "server", work });
 	const eventsOf = (signals: ExportedSignal[]) => signals.filter((each) => hasEvents(each, attribute));
 	const report: ConditionReport = { events: [], rows: [] };
 	for (const [index, id] of sensors.entries()) {
@@ -104,9 +106,8 @@ export async function conditionReport(
 			[infos, pages] = servePages(await read(id, within));
 			return infos;
 		};
-		const caller = personOf(who)?.id;
 		const calls: Calls = { open, page: (number, isFirst) => pages.page(number, isFirst) };
-		const { events, rows } = await threads.run({ ...query, infos, notes }, calls, { caller });
+		const { events, rows } = await threads.run({ ...query, infos, notes }, calls, { work });
 		report.events = [...new Set([...report.events, ...events])];
 		report.rows.push(...rows.map((row) => ({ sensor_id: id, sensor: own[0]?.sensorName ?? id, ...row })));
 	}

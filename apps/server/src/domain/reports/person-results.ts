@@ -15,8 +15,8 @@ import {
 	withoutPauses,
 } from "@sensocto/results";
 import type { TimeRange } from "@sensocto/signals";
+import type { Work } from "../../infrastructure/heavy-work.ts";
 import { Threads } from "../../infrastructure/threads.ts";
-import { type Identity, personOf } from "../../policy/identity.ts";
 import { type PageCalls, type SignalInfo, servePages, withPages } from "../exports/signal-pages.ts";
 import { readFeeling } from "../recordings/sessions/feeling-signals.ts";
 import { rhythmOfHeart } from "./breathing-rhythm.ts";
@@ -81,13 +81,13 @@ const ANONYMOUS = { id: "", name: "" };
 
 /** Reads a person's signals and measures them on a worker thread. The results have sensor ids as `sources`. */
 export function analysePerson(
-	who: Identity,
+	work: Work,
 	signals: readonly ExportedSignal[],
 	outline: Subject["outline"],
 	options: ResultOptions,
 ): Promise<Analysed> {
 	const [infos, calls] = servePages(signals.map((signal) => ({ ...signal, sensorName: signal.sensorId })));
-	return threads.run({ member: ANONYMOUS, infos, outline, ...options }, calls, { caller: personOf(who)?.id });
+	return threads.run({ member: ANONYMOUS, infos, outline, ...options }, calls, { work });
 }
 
 /** Returns what {@link analysePerson} would for signals that have no samples. It needs no thread. */

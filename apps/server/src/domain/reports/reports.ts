@@ -2,6 +2,7 @@ import type { ExportedSignal } from "@sensocto/formats";
 import { HOUR_MS, phrase, SensoctoError, SYNCHRONY_KINDS, type SynchronyKind } from "@sensocto/protocol";
 import type { Comparison, Report } from "@sensocto/protocol/schemas";
 import { hasSamples, rangeOf, withheld } from "@sensocto/results";
+import type { Work } from "../../infrastructure/heavy-work.ts";
 import type { Identity } from "../../policy/identity.ts";
 import type { SynchronyAnalyser } from "../analysis/synchrony-analyser.ts";
 import type { SignalOpener } from "../reading/signal-opener.ts";
@@ -52,7 +53,12 @@ export class Reports {
 	 * Returns the report of a session or recording, or one person's part of it.
 	 * @throws SensoctoError `session_not_found`, `participant_not_found`, `cannot_analyse`, `too_many_analyses`
 	 */
-	async report(who: Identity, id: string, { detrend, only, person: personId }: ReportQuery): Promise<Report> {
+	async report(
+		who: Identity,
+		id: string,
+		{ detrend, only, person: personId }: ReportQuery,
+		work: Work,
+	): Promise<Report> {
 		const { access } = this.#context;
 		const subject = await access.open(who, id);
 		const { outline, roomId } = subject;
@@ -67,7 +73,7 @@ export class Reports {
 				received: phrase`A report of these sensors can cover at most ${Math.floor(hours * 60)} minutes`,
 			});
 
-		const reader = readerOf(this.#context.opener, who);
+		const reader = readerOf(this.#context.opener, who, work);
 		const step_ms = stepOf(to - from, MAX_STEPS.report);
 		const measured = (only === "synchrony" ? [] : shown).map((member) => ({ subject, member }));
 		const compared = only === "people" ? [] : this.#synchrony(reader, group, subject);
@@ -94,6 +100,7 @@ export class Reports {
 		who: Identity,
 		id: string,
 		{ detrend, person: personId = "" }: ReportQuery,
+		work: Work,
 	): Promise<Comparison> {
 		const { access } = this.#context;
 		const latest = await access.open(who, id);
@@ -106,7 +113,7 @@ export class Reports {
 			subject,
 			member: findMember(subject.members, personId),
 		}));
-		const analysed = await this.#analyse(readerOf(this.#context.opener, who), attendances, {
+		const analysed = await this.#analyse(readerOf(this.#context.opener, who, work), attendances, {
 			detrend,
 			step_ms,
 		});
@@ -153,14 +160,18 @@ export class Reports {
 			}
 			if (sensorIds.length < 2) return [];
 			try {
-				const stored = await this.#context.synchrony.analyse(reader.who, {
-					kind,
-					sensorIds,
-					range,
-					stepMs,
-					parts: partsOf(outline),
-					clockOffsets,
-				});
+				const stored = await this.#context.synchrony.analyse(
+					reader.who,
+					{
+						kind,
+						sensorIds,
+						range,
+						stepMs,
+						parts: partsOf(outline),
+						clockOffsets,
+					},
+					reader.work,
+				);
 				return [groupResults(stored, outline)];
 			} catch (error) {
 				if (!(error instanceof SensoctoError && error.code === "cannot_analyse")) throw error;

@@ -2,6 +2,7 @@ import { HOUR_MS, MINUTE_MS, SESSION_LIMITS } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import type { DatabaseLogger } from "../../infrastructure/database/database.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
+import { Work } from "../../infrastructure/heavy-work.ts";
 import { Job, type Pace, unpaced } from "../../infrastructure/job.ts";
 import { UNRESTRICTED } from "../../policy/identity.ts";
 import type { SignalOpener } from "../reading/signal-opener.ts";
@@ -65,18 +66,18 @@ export class ResultsFiller implements Worker {
 		let filled = 0;
 		for (let below: string | undefined = ID_RANGE.max; below !== undefined;) {
 			const ids: string[] = await rows.endedSessionIds(recentFrom, below, BATCH);
-			filled += await this.#fill(ids, pace);
+			filled += await Work.run(undefined, undefined, (work) => this.#fill(ids, pace, work));
 			below = ids[BATCH - 1];
 		}
 		while (this.#checkedFrom !== ID_RANGE.min) {
 			const ids = await rows.endedSessionIds(ID_RANGE.min, this.#checkedFrom, BATCH);
 			this.#checkedFrom = ids[BATCH - 1] ?? ID_RANGE.min;
-			filled += await this.#fill(ids, pace);
+			filled += await Work.run(undefined, undefined, (work) => this.#fill(ids, pace, work));
 		}
 		return filled;
 	}
 
-	async #fill(sessionIds: readonly string[], pace: Pace): Promise<number> {
+	async #fill(sessionIds: readonly string[], pace: Pace, work: Work): Promise<number> {
 		if (sessionIds.length === 0) return 0;
 		const { clock, opener, results, sessions } = this.#context;
 		const lookups = await pace(async () => {
@@ -86,7 +87,11 @@ export class ResultsFiller implements Worker {
 			const attendances = subjects
 				.filter((subject) => isPacedSession(subject) || isRestingReading(subject))
 				.flatMap((subject) => subject.members.map((member) => ({ subject, member })));
-			return results.lookUp({ ...readerOf(opener, UNRESTRICTED), isAudited: false }, attendances, SUMMARY);
+			return results.lookUp(
+				{ ...readerOf(opener, UNRESTRICTED, work), isAudited: false },
+				attendances,
+				SUMMARY,
+			);
 		});
 		const missing = lookups.filter(({ isReady }) => !isReady);
 		for (const lookup of missing) await pace(lookup.get);

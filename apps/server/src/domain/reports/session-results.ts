@@ -87,7 +87,7 @@ export class SessionResults {
 					await yieldIfBusy();
 					return withoutSamples(signals, subject.outline, options);
 				}
-				const analysed = await analysePerson(reader.who, signals, subject.outline, options);
+				const analysed = await analysePerson(reader.work, signals, subject.outline, options);
 				if (key !== undefined) await this.#store(key, hours, analysed);
 				return analysed;
 			};
@@ -188,13 +188,13 @@ const isAnalysed = (signal: Excerpt): boolean => isReported(signal) || isFeeling
 
 /** Analyses a person's signals without looking up or storing the results. */
 export async function analyseUncached(
-	{ who }: Reader,
+	{ work }: Reader,
 	{ member, subject }: Attendance,
 	opened: readonly Excerpt[],
 	options: ResultOptions,
 ): Promise<Analysed> {
 	const signals = opened.filter(isAnalysed);
-	return named(await analysePerson(who, signals, subject.outline, options), { member, signals });
+	return named(await analysePerson(work, signals, subject.outline, options), { member, signals });
 }
 
 const hashOf = (value: unknown): string =>

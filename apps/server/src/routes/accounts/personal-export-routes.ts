@@ -11,6 +11,7 @@ import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { RouteConfig, TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
+import { workOf } from "../request-work.ts";
 
 interface PersonalExportContext {
 	readonly archive: PersonalArchive;
@@ -79,7 +80,7 @@ export function personalExportRoutes(app: TypedApp, context: PersonalExportConte
 			const isLocal = "is_local" in account.profile && account.profile.is_local;
 			const reader: Identity = isLocal ? { kind: "open", localUserId: account.profile.id } : identity;
 			// A HEAD request only checks for errors, but Fastify would read its whole body.
-			const content = method === "HEAD" ? [] : await archive.write(reader, account);
+			const content = method === "HEAD" ? [] : await archive.write(reader, account, workOf(identity, reply));
 			return reply
 				.type("application/zip")
 				.header("content-disposition", 'attachment; filename="sensocto-data.zip"')

@@ -6,6 +6,7 @@ import { MAX_LISTED } from "../../domain/analysis/hrv-thread.ts";
 import type { SynchronyAnalyser } from "../../domain/analysis/synchrony-analyser.ts";
 import { idList } from "../../infrastructure/id-list.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
+import { workOf } from "../request-work.ts";
 import { instant } from "./instant.ts";
 import { deviceClock, rangeParameters, readRange } from "./requested-range.ts";
 
@@ -93,17 +94,21 @@ export async function analysisRoutes(
 				response: { 200: analysis },
 			},
 		},
-		async ({ identity, params, query }) => ({
+		async ({ identity, params, query }, reply) => ({
 			detrend: query.detrend,
-			...(await hrv.analyse(identity, {
-				sensorId: params.id,
-				attributeId: query.attribute,
-				range: readRange(query),
-				clock: query.clock,
-				correct: query.correction === "auto",
-				detrend: query.detrend !== "none",
-				listsBeats: query.beats === "true",
-			})),
+			...(await hrv.analyse(
+				identity,
+				{
+					sensorId: params.id,
+					attributeId: query.attribute,
+					range: readRange(query),
+					clock: query.clock,
+					correct: query.correction === "auto",
+					detrend: query.detrend !== "none",
+					listsBeats: query.beats === "true",
+				},
+				workOf(identity, reply),
+			)),
 		}),
 	);
 
@@ -120,12 +125,16 @@ export async function analysisRoutes(
 				response: { 200: z.object({ synchrony: storedSynchronySchema }) },
 			},
 		},
-		async ({ identity, query }) => ({
-			synchrony: await synchrony.analyse(identity, {
-				kind: query.kind,
-				sensorIds: query.sensors,
-				range: readRange(query),
-			}),
+		async ({ identity, query }, reply) => ({
+			synchrony: await synchrony.analyse(
+				identity,
+				{
+					kind: query.kind,
+					sensorIds: query.sensors,
+					range: readRange(query),
+				},
+				workOf(identity, reply),
+			),
 		}),
 	);
 }

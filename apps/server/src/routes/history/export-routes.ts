@@ -14,8 +14,8 @@ import type { TimeRange } from "../../domain/reading/signal.ts";
 import type { ReportAccess } from "../../domain/reports/report-access.ts";
 import { idList } from "../../infrastructure/id-list.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
-import { untilClosed } from "../../infrastructure/until-closed.ts";
 import type { Identity } from "../../policy/identity.ts";
+import { workOf } from "../request-work.ts";
 import { filterParameter, filtersParameter, signalsParameter } from "./filter-parameters.ts";
 import { clockParameter, rangeParameters, readRange, sharedOnly } from "./requested-range.ts";
 
@@ -130,7 +130,7 @@ export async function exportRoutes(app: TypedApp, exports: Exports, access: Reco
 				keepsDetails: query.details === "keep",
 				rejectsEmpty: query.empty === "reject",
 				isCheck: method === "HEAD",
-				abort: untilClosed(reply),
+				work: workOf(identity, reply),
 			});
 			const { contentType, extension } = WRITERS[format];
 			const subject = sensors.length === 1 ? sensors[0]! : `${sensors.length}-sensors`;

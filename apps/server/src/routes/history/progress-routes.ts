@@ -11,6 +11,7 @@ import type { PersonProgress } from "../../domain/practice/progress/person-progr
 import type { ProgressSummaries } from "../../domain/practice/progress/progress-summaries.ts";
 import type { RouteConfig, TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
+import { workOf } from "../request-work.ts";
 
 /** Dependencies of {@link progressRoutes}. */
 export interface ProgressRoutesContext {
@@ -80,8 +81,8 @@ export function progressRoutes(
 				response: { 200: progressSchema },
 			},
 		},
-		async ({ identity, query }) =>
-			progress.page(identity, query.person ?? (await me.view(identity)).id, query),
+		async ({ identity, query }, reply) =>
+			progress.page(identity, query.person ?? (await me.view(identity)).id, query, workOf(identity, reply)),
 	);
 
 	app.get(
@@ -103,7 +104,7 @@ export function progressRoutes(
 				},
 			},
 		},
-		({ identity, query }) => summaries.list(identity, query),
+		({ identity, query }, reply) => summaries.list(identity, query, workOf(identity, reply)),
 	);
 
 	app.get(
@@ -145,6 +146,7 @@ export function progressRoutes(
 				response: { 200: resonanceSchema },
 			},
 		},
-		async ({ identity }) => progress.resonance(identity, (await me.view(identity)).id),
+		async ({ identity }, reply) =>
+			progress.resonance(identity, (await me.view(identity)).id, workOf(identity, reply)),
 	);
 }

@@ -12,6 +12,7 @@ import type { Reports } from "../../domain/reports/reports.ts";
 import { idList } from "../../infrastructure/id-list.ts";
 import type { RouteConfig, TypedApp } from "../../infrastructure/typed-app.ts";
 import { version } from "../../infrastructure/version.ts";
+import { workOf } from "../request-work.ts";
 import { rangeParameters, readRange } from "./requested-range.ts";
 
 const READ = { permission: "platform:see", audit: { inHandler: "read history" } } satisfies RouteConfig;
@@ -62,14 +63,16 @@ export async function reportRoutes(app: TypedApp, reports: Reports, context: Con
 			{ params, querystring: whole },
 			z.object({ report: reportSchema }),
 		),
-		async ({ identity, params, query }) => ({ report: await reports.report(identity, params.id, query) }),
+		async ({ identity, params, query }, reply) => ({
+			report: await reports.report(identity, params.id, query, workOf(identity, reply)),
+		}),
 	);
 
 	app.get(
 		"/api/reports/:id/csv",
 		route("Export a report as CSV, with one value per row", { params, querystring: part }, CSV),
 		async ({ identity, params, query }, reply) => {
-			const report = await reports.report(identity, params.id, query);
+			const report = await reports.report(identity, params.id, query, workOf(identity, reply));
 			return attach(reply, `report-${report.from.slice(0, 10)}`).send(reportCsv(report, serverVersion));
 		},
 	);
@@ -81,8 +84,8 @@ export async function reportRoutes(app: TypedApp, reports: Reports, context: Con
 			{ params, querystring: z.object({ person, detrend }) },
 			z.object({ comparison: comparisonSchema }),
 		),
-		async ({ identity, params, query }) => ({
-			comparison: await reports.comparison(identity, params.id, query),
+		async ({ identity, params, query }, reply) => ({
+			comparison: await reports.comparison(identity, params.id, query, workOf(identity, reply)),
 		}),
 	);
 
@@ -93,14 +96,21 @@ export async function reportRoutes(app: TypedApp, reports: Reports, context: Con
 			{ querystring: byCondition },
 			conditionReportSchema,
 		),
-		({ identity, query }) => conditionReport(context, identity, query, readRange(query)),
+		({ identity, query }, reply) =>
+			conditionReport(context, identity, query, readRange(query), workOf(identity, reply)),
 	);
 
 	app.get(
 		"/api/reports/conditions/csv",
 		route("Export the results by condition as CSV", { querystring: byCondition }, CSV),
 		async ({ identity, query }, reply) => {
-			const { rows } = await conditionReport(context, identity, query, readRange(query));
+			const { rows } = await conditionReport(
+				context,
+				identity,
+				query,
+				readRange(query),
+				workOf(identity, reply),
+			);
 			return attach(reply, "conditions").send(csvOf("sensor_id,sensor,phase_number,phase,from,to", rows));
 		},
 	);

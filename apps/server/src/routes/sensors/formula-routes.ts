@@ -13,8 +13,8 @@ import type { FormulasPart } from "../../domain/formulas/part.ts";
 import type { SavedFormula } from "../../domain/formulas/saved-formula.ts";
 import type { Thresholds } from "../../domain/thresholds/thresholds.ts";
 import type { RouteConfig, TypedApp } from "../../infrastructure/typed-app.ts";
-import { untilClosed } from "../../infrastructure/until-closed.ts";
 import type { Identity } from "../../policy/identity.ts";
+import { workOf } from "../request-work.ts";
 
 interface FormulaRoutesContext {
 	readonly formulas: FormulasPart;
@@ -76,7 +76,7 @@ export function formulaRoutes(app: TypedApp, { account, formulas, thresholds }: 
 			},
 		},
 		async ({ body, identity }, reply) => {
-			const { history, inputs } = await editor.preview(identity, body, untilClosed(reply));
+			const { history, inputs } = await editor.preview(identity, body, workOf(identity, reply));
 			return { history, inputs: inputsView(inputs, () => true) };
 		},
 	);

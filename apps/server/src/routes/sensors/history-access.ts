@@ -4,8 +4,8 @@ import type { SystemLoad } from "../../domain/load/system-load.ts";
 import { filtered } from "../../domain/reading/computed/filtered-signal.ts";
 import type { Signal } from "../../domain/reading/signal.ts";
 import type { SignalOpener } from "../../domain/reading/signal-opener.ts";
-import { untilClosed } from "../../infrastructure/until-closed.ts";
 import type { Identity } from "../../policy/identity.ts";
+import { workOf } from "../request-work.ts";
 
 /** Retry delay for a history request that was rejected because memory is low, in s. */
 const MEMORY_RETRY_S = 10;
@@ -38,12 +38,12 @@ export async function requestedSignal(
 	reply: Pick<FastifyReply, "raw">,
 ): Promise<Signal> {
 	if (load.memoryCritical) throw new SensoctoError("memory_short", { retry_after: MEMORY_RETRY_S });
-	const abort = untilClosed(reply);
+	const work = workOf(identity, reply);
 	const toMs = typeof query.to === "number" ? query.to : undefined;
 	// Two days after its start in UTC, a date has ended in every time zone.
 	const untilMs = typeof query.to === "string" ? Date.parse(query.to) + 2 * DAY_MS : toMs;
 	await opener.awaitQueued(identity, params.id, untilMs, query.clock);
-	const signal = await opener.open(identity, params.id, params.attribute, { abort, clock: query.clock });
+	const signal = await opener.open(identity, params.id, params.attribute, { work, clock: query.clock });
 	if (query.filter === undefined) return signal;
-	return filtered(signal, query.filter, { abort, toMs, nowMs: now() });
+	return filtered(signal, query.filter, { work, toMs, nowMs: now() });
 }

@@ -31,6 +31,7 @@ import type { SensorStore } from "../../storage/history/sensor-store.ts";
 import { filterParameter } from "../history/filter-parameters.ts";
 import { instant } from "../history/instant.ts";
 import { checkRange, deviceClock, sharedOnly } from "../history/requested-range.ts";
+import { workOf } from "../request-work.ts";
 import { type HistoryAccessContext, requestedSignal } from "./history-access.ts";
 
 interface SensorRoutesContext extends HistoryAccessContext {
@@ -245,10 +246,13 @@ export async function sensorRoutes(app: TypedApp, context: SensorRoutesContext):
 				response: { 200: extentSchema.extend(statedClock) },
 			},
 		},
-		async ({ identity, params: { id }, query }) => {
+		async ({ identity, params: { id }, query }, reply) => {
 			const summary = await findSensor(id);
 			if (summary === undefined) throw new SensoctoError("sensor_not_found", { sensor_id: id });
-			const extent = await context.opener.extent(identity, id, query.clock);
+			const extent = await context.opener.extent(identity, id, {
+				clock: query.clock,
+				work: workOf(identity, reply),
+			});
 			const sensor = context.ownership.resource(id);
 			const clock = sensor.formulaOf === undefined ? query.clock : "server";
 			if (clock === "server") return { extent, clock, clock_offset_ms: 0 };

@@ -2,6 +2,7 @@ import { FormulaError } from "@sensocto/formulas";
 import { type AttentionLevel, SensoctoError } from "@sensocto/protocol";
 import type { Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
+import { Work } from "../../../infrastructure/heavy-work.ts";
 import type { Retries } from "../../../infrastructure/retries.ts";
 import type { Identity } from "../../../policy/identity.ts";
 import { may, readableRanges } from "../../../policy/may.ts";
@@ -17,6 +18,7 @@ import type { FormulaStore } from "../formula-store.ts";
 import { inputSensorIds, resultRateHz, type SavedFormula } from "../saved-formula.ts";
 import type { FormulaBacklogs } from "./formula-backlogs.ts";
 import { InputLeases } from "./input-leases.ts";
+import type { LiveBudget } from "./live-budget.ts";
 import { LiveEvaluation } from "./live-evaluation.ts";
 import { LiveResults, type LiveResultsContext } from "./live-results.ts";
 
@@ -36,6 +38,7 @@ const BACKLOG_PAGE = { samples: 50_000 };
 export interface FormulaRunContext extends LiveResultsContext {
 	readonly attention: AttentionTable;
 	readonly backlogs: Pick<FormulaBacklogs, "add" | "take">;
+	readonly budgetOf: (owner: string) => LiveBudget;
 	readonly identityOf: (personId: string) => Identity;
 	readonly log: Pick<Logger, "warn">;
 	readonly ownership: Pick<Ownership, "resource">;
@@ -174,7 +177,7 @@ export class FormulaRun implements Worker {
 		const waiting = [...ranges];
 		const recheck = async (): Promise<void> => {
 			for (; waiting.length > 0; waiting.shift())
-				await this.#recheck(waiting[0]!, signal).catch(
+				await Work.run(this.#formula.owner, signal, (work) => this.#recheck(waiting[0]!, work)).catch(
 					(error: unknown) => signal.aborted || this.#fail(error),
 				);
 			this.#isRechecking = false;
@@ -185,14 +188,14 @@ export class FormulaRun implements Worker {
 		void this.#context.retries.run(`check the backlog of formula ${this.#formula.id}`, recheck, { signal });
 	}
 
-	async #recheck(range: TimeRange, abort: AbortSignal): Promise<void> {
+	async #recheck(range: TimeRange, work: Work): Promise<void> {
 		const { backlogs, identityOf, reader, settled } = this.#context;
 		const [formula, results] = [this.#formula, this.#results];
 		const to = Math.min(range.to, Math.ceil(results.lastMs ?? 0));
 		if (this.#evaluation === undefined) return backlogs.add(formula.sensorId, range);
 		if (to < range.from) return;
 		await settled();
-		const signal = await reader.compute(identityOf(formula.owner), formula, abort);
+		const signal = await reader.compute(identityOf(formula.owner), formula, work);
 		for await (const { times, values } of signal.pages({ from: range.from, to }, BACKLOG_PAGE)) {
 			if (results === this.#results) results.recheck({ times, values: values as Float64Array });
 			// The results may now be hidden or deleted, so the rest is read again.
@@ -216,30 +219,32 @@ export class FormulaRun implements Worker {
 		this.#loading = new AbortController();
 		const { signal } = this.#loading;
 		const load = async (): Promise<void> => {
-			await this.#catchUp(sendAs, signal).catch((error: unknown) => signal.aborted || this.#fail(error));
+			await Work.run(this.#formula.owner, signal, (work) => this.#catchUp(sendAs, work)).catch(
+				(error: unknown) => signal.aborted || this.#fail(error),
+			);
 			if (!signal.aborted) this.#loading = undefined;
 		};
 		void this.#context.retries.run(`start formula ${this.#formula.id}`, load, { signal });
 	}
 
-	async #catchUp(sendAs: "live" | "past", abort: AbortSignal): Promise<void> {
-		const { identityOf, reader, registry, settled, statuses } = this.#context;
+	async #catchUp(sendAs: "live" | "past", work: Work): Promise<void> {
+		const { budgetOf, identityOf, reader, registry, settled, statuses } = this.#context;
 		const { clock } = this.#scope!;
 		const formula = this.#formula;
 		await settled();
 		await statuses.check(formula);
-		const opened = await reader.openInputs(identityOf(formula.owner), formula);
-		abort.throwIfAborted();
-		const evaluation = new LiveEvaluation(formula, opened, registry);
+		const opened = await reader.openInputs(identityOf(formula.owner), formula, work);
+		work.signal.throwIfAborted();
+		const evaluation = new LiveEvaluation(formula, opened, registry, budgetOf(formula.owner));
 		const results = sendAs === "live" ? this.#results : new LiveResults(this.#context, this.#record, formula);
 		try {
-			const wanted = { abort, afterMs: results.lastMs, isComplete: this.#hasAlarms, now: clock.now() };
+			const wanted = { work, afterMs: results.lastMs, isComplete: this.#hasAlarms, now: clock.now() };
 			for await (const block of evaluation.catchUp(wanted)) {
-				abort.throwIfAborted();
+				work.signal.throwIfAborted();
 				if (sendAs === "live") results.send(block, clock.now());
 				else results.addPast(block, clock.now());
 			}
-			abort.throwIfAborted();
+			work.signal.throwIfAborted();
 		} catch (error) {
 			if (sendAs === "past") results.release();
 			throw error;
@@ -249,9 +254,10 @@ export class FormulaRun implements Worker {
 		if (sendAs === "past") results.publish();
 	}
 
-	/** Makes the results unknown if the inputs cannot be computed. @throws any other error, such as an outage */
+	/** Makes the results unknown if the inputs cannot be computed. @throws any other error, such as an outage or a full queue */
 	#fail(error: unknown): void {
-		const isRefused = error instanceof SensoctoError && error.status < 500;
+		const isRefused =
+			error instanceof SensoctoError && error.status < 500 && error.code !== "too_many_analyses";
 		if (!isRefused && !(error instanceof FormulaError)) throw error;
 		this.#context.log.warn({ err: error, formula: this.#formula.id }, "a formula cannot be computed");
 		this.#evaluation = undefined;

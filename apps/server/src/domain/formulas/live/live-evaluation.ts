@@ -1,5 +1,5 @@
 import { type Block, type Evaluation, type Formula, readFormula, type Samples } from "@sensocto/formulas";
-import { yieldIfBusy } from "../../../infrastructure/time-slice.ts";
+import type { Work } from "../../../infrastructure/heavy-work.ts";
 import { presentOffsets } from "../../reading/clock/present-offsets.ts";
 import { inputSource } from "../../reading/computed/input-source.ts";
 import type { Registry } from "../../sensor-index/registry.ts";
@@ -7,6 +7,7 @@ import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 import type { OpenedInputs } from "../formula-reader.ts";
 import { compile, type Definition, inputSensorIds } from "../saved-formula.ts";
 import { FollowedInput } from "./followed-input.ts";
+import type { LiveBudget } from "./live-budget.ts";
 
 /** Longest time for which the results wait for a batch of another waveform, in ms. A viewed device sends every 500 ms. */
 const WAVEFORM_WAIT_MS = 2_000;
@@ -34,7 +35,8 @@ export interface CatchUp {
 	readonly afterMs: number | undefined;
 	/** Whether every result after `afterMs` is needed, however many there are. */
 	readonly isComplete: boolean;
-	readonly abort: AbortSignal;
+	/** The job with which the inputs were opened. */
+	readonly work: Work;
 }
 
 /**
@@ -47,6 +49,7 @@ export class LiveEvaluation {
 	readonly #definition: Definition;
 	readonly #formula: Formula;
 	readonly #opened: OpenedInputs;
+	readonly #budget: LiveBudget;
 	readonly #registry: Pick<Registry<SensorRecord>, "lookup">;
 	/** The offsets with which the inputs were opened, by sensor id. */
 	readonly #offsets: ReadonlyMap<string, number>;
@@ -59,12 +62,16 @@ export class LiveEvaluation {
 	#resultMs = NEVER;
 	/** Server time at which the leading input last had new samples, in ms. */
 	#leadArrivedAt = 0;
+	/** Whether the budget has interrupted the latest step. */
+	#isBehind = false;
 
 	constructor(
 		definition: Definition,
 		opened: OpenedInputs,
 		registry: Pick<Registry<SensorRecord>, "lookup">,
+		budget: LiveBudget,
 	) {
+		this.#budget = budget;
 		this.#definition = definition;
 		this.#formula = compile(definition);
 		this.#opened = opened;
@@ -75,7 +82,7 @@ export class LiveEvaluation {
 	}
 
 	/** Yields the latest results from the history, including the last one, however old it is. Call it first, and once. */
-	async *catchUp({ abort, afterMs, isComplete, now }: CatchUp): AsyncGenerator<Block> {
+	async *catchUp({ afterMs, isComplete, now, work }: CatchUp): AsyncGenerator<Block> {
 		const formula = this.#formula;
 		const inputs = this.#opened;
 		const { lastSampleMs, throughMs } = await this.#storedUntil(now);
@@ -88,7 +95,6 @@ export class LiveEvaluation {
 		const lastRead = new Map<string, number>();
 		async function* noted(name: string, pages: AsyncIterable<Samples>): AsyncGenerator<Samples> {
 			for await (const page of pages) {
-				abort.throwIfAborted();
 				lastRead.set(name, page.times[page.times.length - 1]!);
 				yield page;
 			}
@@ -97,8 +103,15 @@ export class LiveEvaluation {
 			const { hidden, pages } = inputSource(inputs.get(name)!, needed);
 			return { hidden, pages: noted(name, pages) };
 		};
+		work.reserve(formula.bytesAt(0));
 		this.#evaluation = formula.start(from);
-		for await (const block of readFormula(formula, range, open, yieldIfBusy, this.#evaluation)) {
+		for await (const block of readFormula(
+			formula,
+			range,
+			open,
+			(steps) => work.spend(steps),
+			this.#evaluation,
+		)) {
 			this.#resultMs = block.times.at(-1)!;
 			yield block;
 		}
@@ -117,11 +130,14 @@ export class LiveEvaluation {
 
 	/**
 	 * Computes the results of the new samples. The next block overwrites the arrays of the one that `send` receives.
+	 * While the owner's budget is used up, the samples wait in the ring buffers.
 	 *
 	 * @param now Server time in ms.
 	 * @throws FormulaError if a window exceeds its limit
 	 */
 	step(now: number, send: (block: Block) => void): Progress {
+		if (this.#isBehind) this.#advance(this.#throughMs, send);
+		if (this.#isBehind) return "ok";
 		const lead = this.#inputs.find(({ input }) => input.name === this.#formula.lead?.name);
 		return lead === undefined ? this.#stepAtChanges(now, send) : this.#stepAtLead(lead, now, send);
 	}
@@ -167,11 +183,16 @@ export class LiveEvaluation {
 
 	#advance(throughMs: number, send: (block: Block) => void): void {
 		this.#throughMs = Math.max(this.#throughMs, throughMs);
+		this.#isBehind = true;
+		if (!this.#budget.spend(0)) return;
 		for (const block of this.#evaluation.advance(this.#throughMs)) {
-			if (block.times.length === 0) continue;
-			this.#resultMs = block.times.at(-1)!;
-			send(block);
+			if (block.times.length > 0) {
+				this.#resultMs = block.times.at(-1)!;
+				send(block);
+			}
+			if (!this.#budget.spend(this.#evaluation.blockSteps)) return;
 		}
+		this.#isBehind = false;
 	}
 
 	/** Returns the time of the last sample that has a result, and the time up to which the history has all inputs. */

@@ -1,5 +1,6 @@
 import { MIN_TESTED_RATES } from "@sensocto/protocol";
 import type { Progress, ProgressEntry, Resonance } from "@sensocto/protocol/schemas";
+import type { Work } from "../../../infrastructure/heavy-work.ts";
 import { yieldIfBusy } from "../../../infrastructure/time-slice.ts";
 import type { Identity } from "../../../policy/identity.ts";
 import type { SignalOpener } from "../../reading/signal-opener.ts";
@@ -84,8 +85,9 @@ export class PersonProgress {
 		who: Identity,
 		personId: string,
 		{ before, kind, limit, trends }: ProgressQuery,
+		work: Work,
 	): Promise<Progress> {
-		const reader = readerOf(this.#context.opener, who);
+		const reader = readerOf(this.#context.opener, who, work);
 		const filter = {
 			before: before === undefined ? undefined : new Date(before),
 			isUnpacedPractice: kind === "resting",
@@ -129,9 +131,9 @@ export class PersonProgress {
 	}
 
 	/** Returns the resonance rate that a person's reports have named last, with the ratio at which it was tested. */
-	async resonance(who: Identity, personId: string): Promise<Resonance> {
+	async resonance(who: Identity, personId: string, work: Work): Promise<Resonance> {
 		const { access, opener, results } = this.#context;
-		const reader = readerOf(opener, who);
+		const reader = readerOf(opener, who, work);
 		let tests = 0;
 		for await (const attendance of access.attendedBy(who, personId, { minPacerRates: MIN_TESTED_RATES })) {
 			const { outline, plan } = attendance.subject;

@@ -7,6 +7,7 @@ import {
 } from "@sensocto/protocol";
 import type { ProgressEntry, ProgressSummary, Trends } from "@sensocto/protocol/schemas";
 import type { Clock } from "@sensocto/supervision";
+import type { Work } from "../../../infrastructure/heavy-work.ts";
 import type { Identity } from "../../../policy/identity.ts";
 import type { SignalOpener } from "../../reading/signal-opener.ts";
 import { type Reader, readerOf } from "../../reports/member-signals.ts";
@@ -53,8 +54,8 @@ export class ProgressSummaries {
 	}
 
 	/** Returns the summaries in the order of the query. @throws SensoctoError `too_many_analyses` */
-	async list(who: Identity, { only, people, trends }: SummariesQuery): Promise<Summaries> {
-		const reader = readerOf(this.#context.opener, who);
+	async list(who: Identity, { only, people, trends }: SummariesQuery, work: Work): Promise<Summaries> {
+		const reader = readerOf(this.#context.opener, who, work);
 		const all = await this.#read({ ...reader, isAudited: only === undefined }, people, trends);
 		const pending = all.filter((summary) => summary.trends === undefined).map(({ id }) => id);
 		if (only === undefined) return { summaries: all, pending };

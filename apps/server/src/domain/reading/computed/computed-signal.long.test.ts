@@ -2,6 +2,7 @@ import { Formula } from "@sensocto/formulas";
 import { ClockMap, DAY_MS } from "@sensocto/protocol";
 import { withSeed } from "@sensocto/testkit";
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { Work } from "../../../infrastructure/heavy-work.ts";
 import { HistoryReader } from "../../../storage/history/read/history-reader.ts";
 import { RunningHistory } from "../../../storage/history/testing/running-history.ts";
 import { ServerClockSignal } from "../clock/server-clock-signal.ts";
@@ -74,7 +75,7 @@ function stored(attributeId: string, readable: TimeRange[] = ALWAYS): Signal {
 }
 
 /** Opens an expression over the signals that it names. */
-async function computed(expression: string, { abort, everyMs, offsets = {}, readable = {} } = {}) {
+async function computed(expression: string, { everyMs, offsets = {}, readable = {}, work } = {}) {
 	const names = Object.keys(SAMPLING).filter((name) => expression.includes(name));
 	const inputs = names.map((name) => ({ name, ...SAMPLING[name] }));
 	const open = (name: string) => {
@@ -82,7 +83,7 @@ async function computed(expression: string, { abort, everyMs, offsets = {}, read
 		return new ServerClockSignal(stored(name, readable[name]), new ClockMap(periods, NOW));
 	};
 	return new ComputedSignal({
-		abort,
+		work,
 		description: await stored("level").describe(),
 		formula: new Formula(expression, inputs, { everyMs }),
 		inputs: new Map(names.map((name) => [name, { signal: open(name) }])),
@@ -166,11 +167,11 @@ it("gives the same results to plots and statistics", async () => {
 });
 
 it("stops when the caller has left", async () => {
-	const caller = new AbortController();
-	const signal = await computed("wave", { abort: caller.signal });
+	const work = new Work("ann");
+	const signal = await computed("wave", { work });
 	const pages = signal.pages(ALL_TIME, { samples: 100 });
 	await pages.next();
-	caller.abort();
+	work.end();
 	await expect(Array.fromAsync(pages)).rejects.toMatchObject({ code: "disconnected" });
 });
 

@@ -8,7 +8,7 @@ import { samplingOf } from "./sampling.ts";
 type Filter = NonNullable<Overview["filter"]>;
 
 /** The request for which a signal is filtered. */
-export interface FilterContext extends Pick<ComputedOpening, "abort"> {
+export interface FilterContext extends Pick<ComputedOpening, "work"> {
 	/** Server time in ms. */
 	readonly nowMs: number;
 	/** The end of the requested range, on the signal's clock. */
@@ -23,7 +23,7 @@ export interface FilterContext extends Pick<ComputedOpening, "abort"> {
 export async function filtered(
 	signal: Signal,
 	expression: string,
-	{ abort, nowMs, toMs }: FilterContext,
+	{ nowMs, toMs, work }: FilterContext,
 ): Promise<Signal> {
 	const stored = await signal.describe();
 	if (stored.precision === "json")
@@ -43,7 +43,7 @@ export async function filtered(
 			throwForCaller(error, { sensor_id: signal.sensorId, attribute_id: signal.attributeId }),
 		);
 	const opening = {
-		abort,
+		work,
 		formula,
 		// Corrections of heartbeats apply to the stored intervals only.
 		description: { ...stored, filter: expression, precision: 64, corrections: [] } as const,
