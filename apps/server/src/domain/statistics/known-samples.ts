@@ -1,5 +1,9 @@
-import type { Minutes } from "../reading/signal.ts";
+import { inputSource } from "../reading/computed/input-source.ts";
+import type { Minutes, Signal, TimeRange } from "../reading/signal.ts";
 import type { Selection } from "./range-summary.ts";
+
+/** Maximum number of samples of a slice. Finding its gaps takes one turn of the event loop. */
+const SLICE_SAMPLES = 250_000;
 
 /** Samples in time order. Times are in ms. */
 export interface Samples {
@@ -32,4 +36,30 @@ export async function knownSamples(
 			} else if (!unknownFrom.has(index)) unknownFrom.set(index, time);
 		});
 	return { times, values, unknownFrom };
+}
+
+/**
+ * Yields the samples of a selection that have a value, in slices of about equal size. It holds no connection between
+ * two pages, so samples that arrive meanwhile can make them more than `count`.
+ */
+export async function* knownSlices(
+	signal: Signal,
+	field: string | undefined,
+	{ from, to }: TimeRange,
+	count: number,
+): AsyncGenerator<Samples> {
+	const size = Math.ceil(count / Math.ceil(count / SLICE_SAMPLES));
+	const emptySlice = (): Samples => ({ times: new Float64Array(size), values: new Float64Array(size) });
+	let [slice, length] = [emptySlice(), 0];
+	for await (const { times, values } of inputSource({ signal, field }, { from, until: Math.floor(to) + 1 })
+		.pages)
+		for (let row = 0; row < times.length; row++) {
+			if (times[row]! < from || times[row]! > to || Number.isNaN(values[row])) continue;
+			slice.times[length] = times[row]!;
+			slice.values[length++] = values[row]!;
+			if (length < size) continue;
+			yield slice;
+			[slice, length] = [emptySlice(), 0];
+		}
+	if (length > 0) yield { times: slice.times.subarray(0, length), values: slice.values.subarray(0, length) };
 }

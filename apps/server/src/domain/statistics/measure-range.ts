@@ -1,11 +1,13 @@
+import { SPECTRUM_LIMITS } from "@sensocto/protocol";
 import type { RangeSpectrogram, RangeSpectrum, RangeSummary } from "@sensocto/protocol/schemas";
 import type { TimeRange } from "@sensocto/signals";
 import { clipRanges } from "../../policy/grants.ts";
 import { filterOf, type Minutes, type Signal } from "../reading/signal.ts";
+import { knownSamples, knownSlices } from "./known-samples.ts";
 import { detailsOfRange, selectSamples } from "./range-details.ts";
 import { meanOfRange } from "./range-mean.ts";
-import { spectrogramOfRange } from "./range-spectrogram.ts";
-import { type SpectrumOptions, spectrumOfRange } from "./range-spectrum.ts";
+import { spectrogramOf } from "./range-spectrogram.ts";
+import { problemOf, type SpectrumOptions, spectrumOfRange } from "./range-spectrum.ts";
 import { type Selection, type SelectionTotals, summariseRange } from "./range-summary.ts";
 import { defaultGapS, type Periods, ruleOfField } from "./sample-totals.ts";
 
@@ -39,13 +41,24 @@ export function readSpectrum(signal: Signal, query: RangeQuery & SpectrumOptions
 }
 
 /** Returns the spectrogram of the readable part of a range. */
-export function readSpectrogram(
+export async function readSpectrogram(
 	signal: Signal,
 	query: RangeQuery & Pick<SpectrumOptions, "segment">,
 ): Promise<RangeSpectrogram> {
-	return measure(signal, query, ({ summary }, minutes, selection) =>
-		spectrogramOfRange(minutes, selection, summary, query.segment),
-	);
+	const { problem, ...samples } = await measure(signal, query, async ({ summary }, minutes, selection) => {
+		const { count } = summary;
+		const problem = problemOf(summary, query.segment, SPECTRUM_LIMITS.maxSpectrogramSamples);
+		const slices =
+			problem === undefined && count <= SPECTRUM_LIMITS.maxSamples
+				? [await knownSamples(minutes, selection, count)]
+				: knownSlices(signal, query.field, selection, count);
+		return { count, problem, slices, declaredHz: minutes.field.rateHz };
+	});
+	// The slices of a long range are read after the snapshot, which holds a connection.
+	const result = problem
+		? { count: samples.count, problem, spectrogram: null }
+		: await spectrogramOf(samples, query.segment);
+	return { ...result, ...filterOf(signal) };
 }
 
 /** Summarises the readable part of the requested range, and derives a result from it. */

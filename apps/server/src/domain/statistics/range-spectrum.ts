@@ -21,9 +21,13 @@ export interface SpectrumOptions {
 }
 
 /** Returns the reason why the samples of a summary can have no spectrum, if there is one. */
-export function problemOf({ count, exact, max, min }: RangeSummary, segment = 0): Problem | undefined {
+export function problemOf(
+	{ count, exact, max, min }: RangeSummary,
+	segment = 0,
+	maxSamples: number = SPECTRUM_LIMITS.maxSamples,
+): Problem | undefined {
 	if (!exact) return "expired";
-	if (count > SPECTRUM_LIMITS.maxSamples) return "too_many_samples";
+	if (count > maxSamples) return "too_many_samples";
 	if (count < Math.max(SPECTRUM_LIMITS.minSamples, segment)) return "too_few_samples";
 	return min === max ? "constant" : undefined;
 }
@@ -83,7 +87,7 @@ export function segmentStarts(runs: readonly Run[], segment: number): number[] {
 }
 
 /** Averages the segments one by one, so that other work can run between them. */
-export async function meanDensity(
+async function meanDensity(
 	values: Float64Array,
 	starts: readonly number[],
 	rateHz: number,

@@ -7,11 +7,12 @@ export function spectrumProblem(
 	reason: NonNullable<RangeSpectrum["problem"]>,
 	count: number,
 	segment = 0,
+	maxSamples: number = SPECTRUM_LIMITS.maxSamples,
 ): string {
 	if (reason === "too_few_samples")
 		return `A spectrum needs at least ${Math.max(SPECTRUM_LIMITS.minSamples, segment)} stored samples, but this range has ${count}.`;
 	if (reason === "too_many_samples")
-		return `A spectrum can use at most ${roundedText(SPECTRUM_LIMITS.maxSamples)} samples, but this range has ${roundedText(count)}.`;
+		return `A spectrum can use at most ${roundedText(maxSamples)} samples, but this range has ${roundedText(count)}.`;
 	if (reason === "gaps") return "The parts between the gaps are too short for a spectrum.";
 	if (reason === "irregular") return "The samples are irregular. A spectrum needs evenly spaced samples.";
 	if (reason === "constant") return "The signal is constant in this range.";
