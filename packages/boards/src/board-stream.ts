@@ -37,6 +37,7 @@ const RATE_CHANGE = { fraction: 0.01, afterMs: 5_000 } as const;
  *
  * 1. The sensor's recipe is loaded before the first line is read, so a signal keeps its name in every connection.
  * 2. New signals are added to the stored recipe, and the owner's corrections apply within two seconds.
+ * 3. After a correction, it reports each signal's last sample in the old scale, so that the server can convert all of those.
  *
  * @example
  * const board = new BoardStream(socket, { sensorId: "uno", sensorName: "Uno", connectorType: "cli" }, show);
@@ -55,6 +56,8 @@ export class BoardStream {
 	/** The stream sends these declarations whenever it joins. */
 	readonly #attributes: Record<string, AttributeDescription> = Object.create(null);
 	readonly #declaredAtMs = new Map<string, number>();
+	/** The time of each attribute's last sample. */
+	readonly #sentUntil = new Map<string, number>();
 	#stored: DeviceRecipe;
 	#timer: unknown;
 	#advancedAtMs = 0;
@@ -140,6 +143,15 @@ export class BoardStream {
 		const reply = await this.stream.channel.push("recipe", { columns: Object.fromEntries(added) });
 		this.#stored = reply as DeviceRecipe;
 		this.#reader.useRecipe(this.#stored.recipe);
+		const isCorrected = Object.entries(stored).some(
+			([field, column]) => JSON.stringify(column) !== JSON.stringify(this.#stored.recipe.columns?.[field]),
+		);
+		if (!isCorrected) return;
+		this.stream.flush();
+		// Without the report, the server uses the last sample that it had at the time of the correction.
+		await this.stream.channel
+			.push("recipe", { sent_until: Object.fromEntries(this.#sentUntil) })
+			.catch(() => {});
 	}
 
 	/**
@@ -205,6 +217,7 @@ export class BoardStream {
 			if (own === undefined) continue;
 			this.#declare(signal);
 			for (const { timeMs, value } of own) this.stream.record(signal.attributeId, value, timeMs);
+			this.#sentUntil.set(signal.attributeId, own.at(-1)!.timeMs);
 		}
 	}
 

@@ -68,6 +68,25 @@ it("stores every value once although the server is killed, and applies the recip
 	expect((await stored("scale")).slice(299)).toEqual([299, 500]);
 });
 
+it("converts every sample in the old scale after a factor is corrected while the board streams", async () => {
+	const board = connect("--sensor", "corrected", "--token", ann.token);
+	const timer = setInterval(() => board.input.write("Weight: 5 kg\n"), 20);
+	onTestFinished(() => clearInterval(timer));
+	const path = "/api/sensors/corrected";
+	await expect.poll(() => stored("corrected"), WITHIN).toContain(5);
+	const { recipe } = await ann.ok("GET", `${path}/recipe`);
+	recipe.columns.Weight.factor = 10;
+	const { conversions } = await ann.ok("PUT", `${path}/recipe`, { recipe });
+	const [{ attribute_id: attribute, factor, offset, to }] = conversions;
+	await ann.ok("POST", `${path}/samples/rescale`, { attribute, factor, offset, to });
+	const count = (await stored("corrected")).length;
+	await expect.poll(async () => (await stored("corrected")).length, WITHIN).toBeGreaterThan(count + 20);
+	clearInterval(timer);
+	board.input.end();
+	await board.exited;
+	expect(new Set(await stored("corrected"))).toEqual(new Set([50]));
+}, 60_000);
+
 it("lets a second command feed a sensor only if that is named", { timeout: 60_000 }, async () => {
 	const first = connect("--token", ann.token);
 	await expect.poll(first.output, WITHIN).toContain("/sensors/board");

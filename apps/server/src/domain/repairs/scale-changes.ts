@@ -49,10 +49,15 @@ export class ScaleChanges {
 		this.#awaited = new AwaitedConversions(context.database);
 	}
 
-	/** Stores settings that convert signals. */
+	/**
+	 * Stores settings that convert signals.
+	 *
+	 * @param reportedEndOf Returns the device time of a signal's last sample in the old scale, if its sender applies the settings.
+	 */
 	async store<Result>(
 		conversions: readonly SignalConversion[],
 		write: () => Promise<Result>,
+		reportedEndOf: (conversion: SignalConversion) => Promise<number | undefined>,
 	): Promise<Stored<Result>> {
 		const { refreshSensors } = this.#context;
 		// The limits are suspended first, so that no value in the new scale is compared with them.
@@ -63,7 +68,11 @@ export class ScaleChanges {
 		});
 		if (conversions.length > 0) await refreshSensors();
 		const offers: HistoryConversion[] = [];
-		for (const conversion of conversions) offers.push(...(await this.#offer(conversion)));
+		const newest = conversions.map((conversion) => this.#newestMs(conversion));
+		for (const [index, conversion] of conversions.entries()) {
+			const toMs = (await reportedEndOf(conversion)) ?? newest[index]!;
+			offers.push(...(await this.#offer(conversion, Math.floor(toMs))));
+		}
 		return { result, conversions: offers };
 	}
 
@@ -121,13 +130,14 @@ export class ScaleChanges {
 		return { ...signal, factor: factor ?? 1, offset: value_offset ?? 0, oldUnit: unit, unit, editId: id };
 	}
 
-	async #offer(conversion: SignalConversion): Promise<HistoryConversion[]> {
+	#newestMs({ attributeId, sensorId }: SignalConversion): number {
 		const { clock, registry } = this.#context;
-		const { attributeId, oldUnit, sensorId, unit } = conversion;
 		const record = registry.lookup(sensorId);
-		const toMs = Math.floor(
-			latestOf(record, attributeId)?.time ?? clock.now() - (record?.clockOffsetMs ?? 0),
-		);
+		return latestOf(record, attributeId)?.time ?? clock.now() - (record?.clockOffsetMs ?? 0);
+	}
+
+	async #offer(conversion: SignalConversion, toMs: number): Promise<HistoryConversion[]> {
+		const { oldUnit, unit } = conversion;
 		const before = await this.#awaited.get(conversion);
 		const awaited = afterChange(before, conversion, toMs);
 		const isReverted =

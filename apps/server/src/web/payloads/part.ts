@@ -4,6 +4,7 @@ import type { AccountsPart } from "../../accounts/part.ts";
 import type { ScaleChanges } from "../../domain/repairs/scale-changes.ts";
 import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
 import type { SensorsPart } from "../../domain/sensors/part.ts";
+import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
 import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { withTimeout } from "../../infrastructure/or-aborted.ts";
 import { type Base, worker } from "../../part.ts";
@@ -11,6 +12,7 @@ import { may } from "../../policy/may.ts";
 import type { HistoryPart } from "../../storage/history/part.ts";
 import { AnnouncementStore } from "./announcement-store.ts";
 import { Announcements } from "./announcements.ts";
+import { BoardSwitches } from "./board-switches.ts";
 import { recipeExchange } from "./device-recipes.ts";
 import { knownAttributes } from "./known-attributes.ts";
 import { LearnedZones } from "./learned-zones.ts";
@@ -25,6 +27,7 @@ import { UnrecognisedMessages } from "./unrecognised.ts";
 
 interface Dependencies {
 	readonly accounts: AccountsPart;
+	readonly cluster: ClusterPart;
 	readonly database: DatabasePart;
 	readonly history: HistoryPart;
 	readonly sensorIndex: SensorIndexPart;
@@ -40,7 +43,7 @@ const DRAIN_MS = 2_000;
 /** Reads the payloads of HTTP and MQTT devices, and lets users map those that it does not recognise. */
 export function payloadsPart(
 	{ clock, log, parts, retries }: Base,
-	{ accounts, database, history, repairs, sensorIndex, sensors }: Dependencies,
+	{ accounts, cluster, database, history, repairs, sensorIndex, sensors }: Dependencies,
 ) {
 	const { given, ownership, registry, idResolver } = sensorIndex;
 	const mappings = new Mappings(database.ref, clock);
@@ -66,15 +69,17 @@ export function payloadsPart(
 		},
 		attributesOf: (who) => knownAttributes(sensorIndex, who),
 	});
+	const boards = new BoardSwitches({ clock, registry, peers: cluster.peers });
 	const scales = new SignalScales({
 		...shared,
+		boards,
 		mappings,
 		attributesOf: (id) =>
 			registry.lookup(id) === undefined ? [] : sensors.directory.get().show(id).attributes,
 		changes: repairs.scaleChanges,
 		identityOf: (id) => accounts.roles.identityOf(id),
 	});
-	const exchangeRecipe = recipeExchange({ recipes });
+	const exchangeRecipe = recipeExchange(recipes, boards);
 	accounts.onGone((personId) => {
 		mappings.release(personId);
 		unrecognised.remove(personId);

@@ -1,5 +1,11 @@
 import { columnOf, type Recipe, type RecipeColumn } from "@sensocto/formats";
-import { type AttributeSummary, alarmScale, readAttributeName, typeOfAttribute } from "@sensocto/protocol";
+import {
+	type AttributeSummary,
+	alarmScale,
+	isIdentityScale,
+	readAttributeName,
+	typeOfAttribute,
+} from "@sensocto/protocol";
 import { conversionBetween, effectiveScale, type SignalScale } from "../../domain/repairs/effective-scale.ts";
 import type { HistoryConversion, ScaleChanges, Stored } from "../../domain/repairs/scale-changes.ts";
 import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
@@ -7,6 +13,7 @@ import { plainId } from "../../domain/sensor-index/sensor-id-resolver.ts";
 import type { SignalConversion } from "../../domain/thresholds/rescaled-limits.ts";
 import { storedUnit } from "../../domain/thresholds/signal-level.ts";
 import { type Identity, OPEN } from "../../policy/identity.ts";
+import type { BoardSwitches } from "./board-switches.ts";
 import { type Mapping, type Mappings, PLACEHOLDER } from "./mappings.ts";
 import type { RecentMessages } from "./recent-messages.ts";
 import type { Labels } from "./recipe-preview.ts";
@@ -35,6 +42,7 @@ export interface SensorDraft {
 /** Dependencies of {@link SignalScales}. */
 export interface SignalScalesContext extends Pick<SensorIndexPart, "idResolver" | "ownership" | "registry"> {
 	readonly attributesOf: (sensorId: string) => readonly AttributeSummary[];
+	readonly boards: Pick<BoardSwitches, "next">;
 	readonly changes: Pick<ScaleChanges, "store">;
 	readonly identityOf: (personId: string) => Identity;
 	readonly mappings: Pick<Mappings, "add" | "ownedBy" | "remove">;
@@ -91,7 +99,7 @@ export class SignalScales {
 		after: Settings,
 		write: () => Promise<Result>,
 	): Promise<Stored<Result>> {
-		const { attributesOf, changes } = this.#context;
+		const { attributesOf, boards, changes } = this.#context;
 		const conversions: SignalConversion[] = [];
 		const structured = new Set<string>();
 		for (const sensorId of sensorIds) {
@@ -106,7 +114,13 @@ export class SignalScales {
 				if (isStructured) structured.add(`${attribute.attribute_id} ${sensorId}`);
 			}
 		}
-		const stored = await changes.store(conversions, write);
+		const boardId = after.draft?.recipe && after.draft.sensorId;
+		const isRescaled = conversions.some((each) => each.sensorId === boardId && !isIdentityScale(each));
+		const switched = isRescaled ? boards.next(boardId!) : undefined;
+		const stored = await changes.store(conversions, write, async ({ attributeId, sensorId }) => {
+			const sentUntil = (sensorId === boardId && (await switched)) || {};
+			return Object.hasOwn(sentUntil, attributeId) ? sentUntil[attributeId] : undefined;
+		});
 		// The numbers of a structured signal can have limits, but its history cannot be rescaled.
 		const offered = stored.conversions.filter(
 			(each) => !structured.has(`${each.attributeId} ${each.sensorId}`),
