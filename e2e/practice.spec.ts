@@ -291,7 +291,7 @@ test("a host sets a plan in four actions, which a participant follows, changes a
 	expect(link).toBe(`${platform.url}/?view=next#practise`);
 
 	// The phone remembers the plan and a change to it while the server does not respond.
-	await phone.route("**/api/me/practice-plan", (route) => route.abort());
+	await phone.route(/api\/me\/practice-plan/, (route) => route.abort());
 	await phone.goto(link);
 	await expect(phone.getByTestId("my-week")).toBeVisible();
 	await expect(phone.getByTestId("start-practice")).toBeInViewport();

@@ -67,6 +67,30 @@ it("applies the plan that was set last, and a personal plan before the room's", 
 	expect(await applying(gil)).toBe(12);
 });
 
+it("dates a change that arrives late, so that it replaces no newer plan", async () => {
+	const gil = await Caller.guest(server);
+	const room = await host.room(gil);
+	const late = (ageMs: number, minutes?: number) =>
+		gil.send(
+			minutes ? "PUT" : "DELETE",
+			`${OWN}/practice-plan?age_ms=${ageMs}`,
+			minutes ? plan(minutes) : undefined,
+		);
+	await late(2 * DAY_MS, 3);
+	expect(await applying(gil)).toBe(3);
+	await set(host, room.path, 10);
+	await late(DAY_MS, 4);
+	expect(await applying(gil), "the host's plan is newer").toBe(10);
+	await set(gil, OWN, 5);
+	for (const minutes of [6, undefined]) await late(DAY_MS / 2, minutes);
+	expect(await applying(gil), "another device's change is newer").toBe(5);
+	await late(0);
+	await late(DAY_MS / 2, 7);
+	await host.ok("DELETE", `${room.path}/practice-plan`);
+	expect(await applying(gil), "the deletion is newer").toBeUndefined();
+	for (const ageMs of [-1, 1e30]) expect((await late(ageMs, 8)).status).toBe(422);
+});
+
 it("shows a personal plan only to its person and the hosts, and an own plan to no one else", async () => {
 	const [ann, bob, admin] = [
 		await Caller.user(server),

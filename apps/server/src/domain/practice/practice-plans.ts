@@ -101,7 +101,7 @@ export class PracticePlans {
 		const isGuestInRoom = sql`exists (
 			select from room_guests where room_id = ${roomId} and guest_id = ${guest_id} and role is not null for share)`;
 		const { numAffectedRows } = await sql`
-			${keepAsPast(isTarget(roomId, personId), plan)}
+			${keepAsPast(isTarget(roomId, personId), plan, at)}
 			insert into practice_plans as stored (${KEY}, plan, set_at)
 			select ${roomId}::uuid, ${user_id}::uuid, ${guest_id}::text, ${sensor_id}::text,
 				${JSON.stringify(plan)}::jsonb, coalesce(${at ?? null}::timestamptz, now())
@@ -113,10 +113,30 @@ export class PracticePlans {
 	}
 
 	/** Deletes a plan, if there is one. @throws SensoctoError `not_in_room` */
-	async remove({ personId, roomId }: PlanTarget): Promise<void> {
+	async remove({ personId, roomId }: PlanTarget, at?: Date): Promise<void> {
 		this.#requireMember(roomId, personId);
 		const target = isTarget(roomId, personId);
-		await sql`${keepAsPast(target, null)} delete from practice_plans where ${target}`.execute(this.#kysely);
+		await sql`${keepAsPast(target, null, at)} delete from practice_plans where ${target}`.execute(
+			this.#kysely,
+		);
+	}
+
+	/**
+	 * Sets or deletes a person's own plan, unless they have changed it since.
+	 *
+	 * @param ageMs Time since the person made the change, for example without a connection.
+	 */
+	async changeOwn(personId: string, plan: PracticePlan | null, ageMs = 0): Promise<void> {
+		const own = isTarget(null, personId);
+		const { rows } = await sql<{ at: Date }>`
+			select at from (select now() - ${ageMs}::float8 * interval '1 ms' as at) change
+			where not exists (select from practice_plans where ${own} and set_at > at)
+				and not exists (select from past_practice_plans where ${own} and ended_at > at)`.execute(
+			this.#kysely,
+		);
+		if (rows[0] === undefined) return;
+		const target = { roomId: null, personId };
+		await (plan === null ? this.remove(target, rows[0].at) : this.set(target, plan, rows[0].at));
 	}
 
 	/** Copies a guest's plans to an account that has joined the guest's rooms. If both have a plan, the newer one stays. */
@@ -225,11 +245,11 @@ export function goalsOf(
 }
 
 /** Returns a `with` clause that copies a target's plan to the past ones, unless a host saves it unchanged. */
-function keepAsPast(target: RawBuilder<boolean>, next: PracticePlan | null): RawBuilder<unknown> {
+function keepAsPast(target: RawBuilder<boolean>, next: PracticePlan | null, at?: Date): RawBuilder<unknown> {
 	return sql`
 		with past as (
 			insert into past_practice_plans (${KEY}, plan, set_at, ended_at)
-			select ${KEY}, plan, set_at, now() from practice_plans
+			select ${KEY}, plan, set_at, greatest(set_at, coalesce(${at ?? null}::timestamptz, now())) from practice_plans
 			where ${target} and (room_id is null or plan <> ${JSON.stringify(next)}::jsonb)
 		), oldest as (
 			delete from past_practice_plans where id in (

@@ -1,4 +1,4 @@
-import { SensoctoError } from "@sensocto/protocol";
+import { DAY_MS, PRACTICE_LIMITS, SensoctoError } from "@sensocto/protocol";
 import {
 	doneSchema,
 	myPlansSchema,
@@ -19,7 +19,7 @@ import { roomParams } from "./room-routes.ts";
 interface PlanRoutesContext {
 	readonly audit: Pick<AuditLog, "record">;
 	readonly me: Pick<Me, "personId">;
-	readonly plans: Pick<PracticePlans, "inRooms" | "mine" | "remove" | "set">;
+	readonly plans: Pick<PracticePlans, "changeOwn" | "inRooms" | "mine" | "remove" | "set">;
 	readonly store: Pick<RoomStore, "get">;
 }
 
@@ -30,6 +30,14 @@ const BY_HOST = { permission: "room:change", audit: { inHandler: AUDIT_ACTION } 
 const tags = ["sessions"];
 const body = practicePlanSchema;
 const mine = { tags, response: { 200: myPlansSchema } };
+const querystring = z.object({
+	age_ms: z.coerce
+		.number()
+		.min(0)
+		.max(PRACTICE_LIMITS.ageDays * DAY_MS)
+		.optional()
+		.describe("Time since the person made this change. A plan that was set since then still applies."),
+});
 const done = { tags, response: { 200: doneSchema } };
 const personParams = roomParams.extend({
 	person: z.string().min(1).max(1_000).describe("The `id` of a person in `GET /api/me/people`."),
@@ -37,10 +45,10 @@ const personParams = roomParams.extend({
 
 /** Registers the routes for the plans of practice at home. */
 export function planRoutes(app: TypedApp, { audit, me, plans, store }: PlanRoutesContext): void {
-	async function changeOwn(who: Identity, plan: PracticePlan | null) {
-		const target = { roomId: null, personId: await me.personId(who) };
-		await (plan === null ? plans.remove(target) : plans.set(target, plan));
-		return plans.mine(who, target.personId);
+	async function changeOwn(who: Identity, plan: PracticePlan | null, ageMs: number | undefined) {
+		const personId = await me.personId(who);
+		await plans.changeOwn(personId, plan, ageMs);
+		return plans.mine(who, personId);
 	}
 
 	async function changeAsHost(
@@ -73,16 +81,17 @@ export function planRoutes(app: TypedApp, { audit, me, plans, store }: PlanRoute
 				summary: "Set my own practice plan",
 				description: "It applies until a host sets a new plan for me. No host sees it.",
 				body,
+				querystring,
 				...mine,
 			},
 		},
-		({ body, identity }) => changeOwn(identity, body),
+		({ body, identity, query }) => changeOwn(identity, body, query.age_ms),
 	);
 
 	app.delete(
 		"/api/me/practice-plan",
-		{ config: OWN, schema: { summary: "Delete my own practice plan", ...mine } },
-		({ identity }) => changeOwn(identity, null),
+		{ config: OWN, schema: { summary: "Delete my own practice plan", querystring, ...mine } },
+		({ identity, query }) => changeOwn(identity, null, query.age_ms),
 	);
 
 	app.get(

@@ -13,8 +13,8 @@ const DEFAULT_RHYTHM = PRESETS["Longer exhale"];
 /** One person's data in the browser's storage. */
 interface Saved extends MyPlans {
 	readonly resonance: Resonance;
-	/** A change that the server has not confirmed. A null plan returns to the hosts' plans. */
-	readonly unsent?: { readonly plan: PracticePlan | null } | undefined;
+	/** A change that the server has not confirmed. A null plan returns to the hosts' plans. `atMs` is on the device's clock. */
+	readonly unsent?: { readonly plan: PracticePlan | null; readonly atMs?: number } | undefined;
 }
 
 /** A person's plan and resonance rate. The browser stores both, so starting and changing need no connection. */
@@ -68,13 +68,13 @@ export class MyPlan {
 
 	/** Sets the person's own plan. It applies immediately. */
 	change({ days_per_week, minutes, rhythm }: PracticePlan): void {
-		this.#save({ unsent: { plan: { days_per_week, minutes, rhythm } } });
+		this.#save({ unsent: { plan: { days_per_week, minutes, rhythm }, atMs: Date.now() } });
 		this.#synchronise();
 	}
 
 	/** Returns to a host's plan. The newest applies by itself, and another one is copied. */
 	follow(plan: StoredPlan): void {
-		this.#save({ unsent: { plan: plan === this.hostPlans[0] ? null : plan } });
+		this.#save({ unsent: { plan: plan === this.hostPlans[0] ? null : plan, atMs: Date.now() } });
 		this.#synchronise();
 	}
 
@@ -109,8 +109,11 @@ export class MyPlan {
 			const { unsent } = this.#saved;
 			try {
 				if (person.me?.restricted_to) return await this.#loadHostPlans();
-				const plans = await (unsent === undefined ? planApi.mine() : planApi.setOwn(unsent.plan));
-				this.#save(this.#saved.unsent === unsent ? { ...plans, unsent: undefined } : plans);
+				const ageMs = Date.now() - (unsent?.atMs ?? Date.now());
+				const plans = await (unsent === undefined ? planApi.mine() : planApi.setOwn(unsent.plan, ageMs));
+				// The server dates a slow request too late, which must not make the next change look older.
+				const next = this.#saved.unsent === unsent ? undefined : this.#saved.unsent;
+				this.#save({ ...plans, unsent: next && { ...next, atMs: Date.now() } });
 				this.#problem = "";
 			} catch (error) {
 				// A change is sent again with the next refresh, so a missing connection needs no message.

@@ -1,7 +1,9 @@
+import { DAY_MS, PRACTICE_LIMITS } from "@sensocto/protocol";
 import type { MyPlans, PracticePlan, StoredPlan } from "@sensocto/protocol/schemas";
 import { rest } from "../../api/rest-client.ts";
 
 const OWN_PATH = "/api/me/practice-plan";
+const MAX_AGE_MS = PRACTICE_LIMITS.ageDays * DAY_MS;
 
 const roomPath = (roomId: string): string => `/api/rooms/${encodeURIComponent(roomId)}`;
 const change = (plan: PracticePlan | null) =>
@@ -10,7 +12,9 @@ const change = (plan: PracticePlan | null) =>
 /** REST calls for the plans of practice. Setting a plan to null deletes it. */
 export const planApi = {
 	mine: () => rest.request<MyPlans>(OWN_PATH),
-	setOwn: (plan: PracticePlan | null) => rest.request<MyPlans>(OWN_PATH, change(plan)),
+	/** `ageMs` is the time since the user made the change. */
+	setOwn: (plan: PracticePlan | null, ageMs: number) =>
+		rest.request<MyPlans>(`${OWN_PATH}?age_ms=${Math.min(MAX_AGE_MS, Math.max(0, ageMs))}`, change(plan)),
 	ofRoom: async (roomId: string) =>
 		(await rest.request<{ plans: StoredPlan[] }>(`${roomPath(roomId)}/practice-plans`)).plans,
 	/** Without a person, it sets the plan of the whole room. */
