@@ -93,6 +93,13 @@ describe("attributeLabel", () => {
 		expect(attributeLabel(attribute("soil_moisture"))).toBe("soil moisture");
 		expect(attributeLabel(attribute("ecg", { display_name: "Lead II" }))).toBe("Lead II");
 	});
+
+	it("names a channel after its electrode", () => {
+		const labels = ["Cz", "Fpz-Cz", "eeg", "value"].map((id) =>
+			attributeLabel(attribute(id, { attribute_type: "eeg" })),
+		);
+		expect(labels).toEqual(["Cz", "Fpz-Cz", "EEG", "EEG"]);
+	});
 });
 
 it("adds the id to labels that would be equal in a list of choices", () => {

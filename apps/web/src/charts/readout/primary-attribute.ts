@@ -114,6 +114,9 @@ export function catalogued(attribute: AttributeSummary): AttributeType {
 /** Generic types that do not identify the measured quantity. Their label comes from the attribute id. */
 const GENERIC_TYPES: readonly string[] = ["numeric", "other_number", "structured"];
 
+/** Types that devices record at several places. The attribute id names the electrode, such as Cz. */
+const ELECTRODE_TYPES: readonly string[] = ["eeg", "emg", "eog"];
+
 /** Returns an attribute's display name, capitalized for use mid-sentence: "ECG", "heart rate". */
 export function attributeLabel(attribute: AttributeSummary): string {
 	const { display_name, provenance } = attribute;
@@ -121,7 +124,10 @@ export function attributeLabel(attribute: AttributeSummary): string {
 	if (display_name !== null && display_name !== "")
 		return provenance === "derived" ? word(display_name) : display_name;
 	const type = catalogued(attribute);
-	return GENERIC_TYPES.includes(type.type) ? readableName(attribute.attribute_id) : inLine(type.title);
+	const id = attribute.attribute_id;
+	if (ELECTRODE_TYPES.includes(type.type) && ![type.type, "value"].includes(id.toLowerCase()))
+		return id.replaceAll("_", " ");
+	return GENERIC_TYPES.includes(type.type) ? readableName(id) : inLine(type.title);
 }
 
 /** Returns the labels of a list of choices, by attribute id. Equal labels, as of the leads of an ECG, include the id. */

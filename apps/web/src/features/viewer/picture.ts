@@ -47,7 +47,11 @@ async function lanesDrawn({ readers }: ViewerState): Promise<void> {
 	let idleFrames = 0;
 	while (idleFrames < 3 && performance.now() < endMs) {
 		await new Promise(requestAnimationFrame);
-		idleFrames = [...readers.values()].some(({ isBusy }) => isBusy) ? 0 : idleFrames + 1;
+		// A plot that loads its own data, such as a spectrogram, marks itself as busy.
+		const isLoading =
+			[...readers.values()].some(({ isBusy }) => isBusy) ||
+			document.querySelector('.viewer-row [aria-busy="true"]');
+		idleFrames = isLoading ? 0 : idleFrames + 1;
 	}
 }
 

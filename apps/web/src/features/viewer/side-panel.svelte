@@ -8,7 +8,7 @@ import { duration } from "../../text/duration.ts";
 import DialogButton from "../../ui/dialog-button.svelte";
 import AlarmDialog from "../alerts/thresholds/alarm-dialog.svelte";
 import FilterNote from "./filter/filter-note.svelte";
-import { groupKey, type SignalGroup } from "./lanes/lane-plots.ts";
+import { groupKey, readingDecimals, type SignalGroup } from "./lanes/lane-plots.ts";
 import RangeStatistics from "./measure/range-statistics.svelte";
 import SpectrumDialog from "./measure/spectrum-dialog.svelte";
 import NoteDialog from "./notes/note-dialog.svelte";
@@ -37,12 +37,17 @@ const range = $derived.by(() => {
 const choices = $derived(
 	viewer.plotted
 		.flatMap((signal) => signal.groups.map((group) => ({ signal, group, key: groupKey({ signal, group }) })))
-		.filter(({ key, signal }) => signal.groups.length === 1 || viewer.decimals.has(key)),
+		.filter(
+			({ key, signal }) =>
+				signal.groups.length === 1 || signal.kind === "spectrogram" || viewer.decimals.has(key),
+		),
 );
 const part = $derived.by(() => {
 	const own = choices.filter(({ signal }) => signal.key === measured?.key);
 	return own.find(({ key }) => key === chosenGroup) ?? own[0];
 });
+
+const drawnDecimals = $derived(part?.signal.kind === null ? viewer.decimals.get(part.key) : undefined);
 
 const nameOf = ({ group, signal }: SignalGroup): string =>
 	[signal.name, group.title, group.shown.unit].filter(Boolean).join(", ");
@@ -100,7 +105,7 @@ function choose(key: string | undefined): void {
 					filter={part.signal.filter}
 					track={reader.samples}
 					group={part.group}
-					digits={viewer.decimals.get(part.key) ?? part.group.digits}
+					digitsFor={(needed) => drawnDecimals ?? readingDecimals(part, needed)}
 					{range}
 					isSelection={selection !== undefined}
 				/>

@@ -24,7 +24,9 @@ it.each([
 it.each([
 	[250, "lowpass(notch(notch(highpass(x, 0.5), 50), 60), 40)"],
 	[120, "lowpass(notch(highpass(x, 0.5), 50), 40)"],
-	[104, "highpass(x, 0.5)"],
+	[100, "lowpass(highpass(x, 0.5), 40)"],
+	[82, "lowpass(highpass(x, 0.5), 40)"],
+	[80, "highpass(x, 0.5)"],
 ])("cleans an EEG at %d Hz with a filter that the engine accepts", (rateHz, expected) => {
 	expect(cleanEeg(rateHz)).toBe(expected);
 	expect(new Formula(expected, [{ name: "x", maxGapS: 2, rateHz }]).lookBackMs("x")).toBeLessThan(20_000);

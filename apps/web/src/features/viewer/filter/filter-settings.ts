@@ -23,6 +23,9 @@ const DRIFT_HZ = "0.5";
 /** The usual cutoff against the harmonics of the hum, in Hz. */
 const HARMONICS_HZ = "40";
 
+/** Closer to twice that cutoff, the low-pass would take too long to settle. */
+const MIN_LOWPASS_RATE_HZ = 82;
+
 /** Returns the expression of some settings. It is empty if all are off. */
 export function expressionOf(settings: FilterSettings): string {
 	let expression = "x";
@@ -55,6 +58,6 @@ export const removableMains = (rateHz: number): number[] =>
 /** Returns the filter against an EEG's drift and hum. It removes both mains frequencies instead of guessing one. */
 export function cleanEeg(rateHz: number): string {
 	const notch = removableMains(rateHz).join(" ");
-	const lowpass = notch === "" ? "" : HARMONICS_HZ;
+	const lowpass = rateHz >= MIN_LOWPASS_RATE_HZ ? HARMONICS_HZ : "";
 	return expressionOf({ ...NO_FILTER, lowpass, notch, highpass: DRIFT_HZ });
 }

@@ -13,10 +13,10 @@ export class LaneScales {
 		this.#view = view;
 	}
 
-	/** The keys of the lanes of lines, grouped by kind, unit, rate and filter. */
+	/** The keys of the lanes of lines on a linear axis, grouped by kind, unit, rate and filter. */
 	get likeLanes(): string[][] {
-		const signals = this.#view.lanes.flatMap(
-			({ signals: [first] }: Lane) => this.#view.signals.get(first!) ?? [],
+		const signals = this.#view.lanes.flatMap(({ isLog, signals: [first] }: Lane) =>
+			isLog ? [] : (this.#view.signals.get(first!) ?? []),
 		);
 		const lines = signals.filter(({ groups, kind }) => groups.length > 0 && kind === null);
 		const groups = Map.groupBy(lines, (signal) => JSON.stringify([likenessOf(signal), signal.filter]));

@@ -122,7 +122,7 @@ function step(timeMs: number, direction: 1 | -1): number | undefined {
 				{/each}
 			</ul>
 		{/if}
-		{#if lane?.isLog}
+		{#if lane?.isLog && signal.kind === null}
 			<small class="text-caption">Logarithmic, above 0 only</small>
 		{/if}
 		{@render children()}
@@ -133,6 +133,9 @@ function step(timeMs: number, direction: 1 | -1): number | undefined {
 	<PlotSurface {viewer} {label} {reading} {step} scale={isScalable ? scale : undefined} testid="trend">
 		{#if isDrawn && signal.kind === "spectrogram"}
 			<OnDemand load={() => import("./spectrogram-canvas.svelte")}>
+				{#snippet pending()}
+					<div aria-busy="true"></div>
+				{/snippet}
 				{#snippet children(SpectrogramCanvas)}
 					<SpectrogramCanvas {viewer} line={plot.lines[0]!} {lane} />
 				{/snippet}

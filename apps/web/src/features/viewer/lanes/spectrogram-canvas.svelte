@@ -15,7 +15,6 @@ import type { ViewerState } from "../viewer-state.svelte.ts";
 import type { LaneLine } from "./lane-plots.ts";
 import { RAMP, spectrogramImage } from "./spectrogram-image.ts";
 
-/** The lane's limits are frequencies here. */
 const { viewer, line, lane }: { viewer: ViewerState; line: LaneLine; lane: Lane | undefined } = $props();
 
 /** A window is requested after it has rested this long, in ms. */
@@ -28,10 +27,11 @@ let width = $state(0);
 let height = $state(0);
 let result = $state.raw<RangeSpectrogram>();
 let problem = $state("");
+let isLoading = $state(true);
 
 const { axis, timeline } = untrack(() => viewer);
 const spectrogram = $derived(result?.spectrogram ?? undefined);
-const highestHz = $derived(lane?.high ?? Number.POSITIVE_INFINITY);
+const highestHz = $derived(lane?.highHz ?? Number.POSITIVE_INFINITY);
 const picture = $derived.by(() => {
 	if (spectrogram === undefined) return undefined;
 	const { segment, step_hz } = spectrogram;
@@ -53,6 +53,7 @@ const subject = $derived(
 
 $effect(() => {
 	[subject, session.state];
+	isLoading = true;
 	const request = new AbortController();
 	let timer = setTimeout(load, REST_MS);
 	async function load(): Promise<void> {
@@ -64,6 +65,7 @@ $effect(() => {
 		} catch (error) {
 			if (!request.signal.aborted) problem = ApiError.from(error).message;
 		}
+		if (!request.signal.aborted) isLoading = false;
 		const pauseMs = Math.max(REFRESH.minMs, axis.live ? REFRESH.share * axis.windowMs : 0);
 		if (axis.isMoving && !request.signal.aborted) timer = setTimeout(load, pauseMs);
 	}
@@ -107,6 +109,7 @@ const shownDb = (db: number): string => roundedText(db + 20 * Math.log10(line.gr
 
 <canvas
 	class="absolute inset-0 size-full"
+	aria-busy={isLoading}
 	data-testid="spectrogram"
 	bind:clientWidth={width}
 	bind:clientHeight={height}

@@ -16,17 +16,18 @@ import { numberText } from "../../../text/number-text.ts";
 import { toShown } from "../../../text/shown-unit.ts";
 import { word } from "../../../text/word.ts";
 import { type Measured, measureQuery } from "./measured.ts";
-import { meanDigits, selectionStatistics } from "./selection-statistics.ts";
+import { meanDigits, neededDigits, selectionStatistics } from "./selection-statistics.ts";
 
 interface Props extends Measured {
 	track: AttributeTrack;
 	group: PanelGroup;
-	digits: number;
+	/** Returns the decimals to show, given those that the values in the range need. */
+	digitsFor: (needed: number) => number;
 	/** A selection gets exact statistics from the server. The visible window only uses the loaded samples. */
 	isSelection: boolean;
 }
 
-const { sensor, attribute, filter, track, group, digits, range, isSelection }: Props = $props();
+const { sensor, attribute, filter, track, group, digitsFor, range, isSelection }: Props = $props();
 
 /** A selection is requested after it has rested this long, in ms, so that a drag sends no requests. */
 const REST_MS = 150;
@@ -67,6 +68,7 @@ const columns = $derived(
 		return isCovered ? stats : { ...stats, approximate: true };
 	}),
 );
+const digits = $derived(digitsFor(neededDigits(columns, group.shown)));
 const isPending = $derived(isSelection && stored.length === 0 && problem === "");
 const isApproximate = $derived(columns.some(({ approximate }) => approximate));
 const gapText = $derived.by(() => {

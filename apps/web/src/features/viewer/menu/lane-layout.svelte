@@ -4,7 +4,7 @@ import { asTyped, fromTyped } from "../../../text/shown-unit.ts";
 import { word } from "../../../text/word.ts";
 import Problem from "../../../ui/problem.svelte";
 import { type LanePlot, MAX_UNITS, unitsOf } from "../lanes/lane-plots.ts";
-import { AUTOMATIC_SCALE, changed, type Lane, moved, overlaid, separated, without } from "../view/view.ts";
+import { changed, type Lane, moved, overlaid, separated, without } from "../view/view.ts";
 import { kindsOf, type ViewerSignal } from "../view/viewer-signals.ts";
 import type { ViewerState } from "../viewer-state.svelte.ts";
 
@@ -61,13 +61,16 @@ function setScale(event: SubmitEvent): void {
 		shown && fields.get(name) ? fromTyped(shown, Number(fields.get(name))) : null;
 	const low = read("low");
 	const high = read("high");
-	if (low !== null && high !== null && low >= high) problem = "The maximum must be above the minimum.";
-	else apply((all) => changed(all, key, { low, high, span: null, isLog: fields.has("log") }));
+	// The checkbox submits the form too, and leaves a span as it is.
+	const span = event.submitter === null && (low ?? high) === null ? lane.span : null;
+	if (signal.kind === "spectrogram") apply((all) => changed(all, key, { highHz: high }));
+	else if (low !== null && high !== null && low >= high) problem = "The maximum must be above the minimum.";
+	else apply((all) => changed(all, key, { low, high, span, isLog: fields.has("log") }));
 }
 
 function setKind(name: string): void {
 	const kind = kinds.find((each) => each === name) ?? null;
-	apply((all) => changed(all, key, { ...AUTOMATIC_SCALE, isLog: false, kind }));
+	apply((all) => changed(all, key, { kind }));
 }
 </script>
 
@@ -77,8 +80,7 @@ function setKind(name: string): void {
 	{/if}
 {/snippet}
 
-{#snippet limit(name: "low" | "high", text: string)}
-	{@const stored = lane[name]}
+{#snippet limit(name: "low" | "high", text: string, stored: number | null)}
 	<label class="field flex-1">
 		<span class="text-caption">{text} {shown?.unit}</span>
 		<input
@@ -122,9 +124,9 @@ function setKind(name: string): void {
 				{/if}
 				<div class="grid grid-cols-2 items-end gap-1.5">
 					{#if signal.kind === null}
-						{@render limit("low", "Minimum")}
+						{@render limit("low", "Minimum", lane.low)}
 					{/if}
-					{@render limit("high", "Maximum")}
+					{@render limit("high", "Maximum", signal.kind === "spectrogram" ? lane.highHz : lane.high)}
 					<button type="submit" class="btn">Set scale</button>
 				</div>
 				<Problem message={problem} />
@@ -160,9 +162,11 @@ function setKind(name: string): void {
 		{#if candidates.length > 0}
 			<form onsubmit={overlay}>
 				<div class="flex gap-1.5 min-w-0">
-					<select class="select min-w-0" name="other" aria-label="Signal to overlay">
+					<select class="select min-w-0" name="other" required aria-label="Signal to overlay">
 						{#each candidates as other (other.key)}
-							<option value={other.key}>{other.name}</option>
+							<option value={other.key} disabled={other.filter !== signal.filter}>
+								{other.filter === signal.filter ? other.name : `${other.name} (different filter)`}
+							</option>
 						{/each}
 					</select>
 					<button type="submit" class="btn">Overlay</button>

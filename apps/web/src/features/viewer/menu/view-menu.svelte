@@ -42,7 +42,7 @@ function equalise(): void {
 		{#if viewer.scales.likeLanes.some((keys) => keys.length > 1)}
 			<button type="button" class="btn" onclick={equalise}>Same scale</button>
 		{/if}
-		{#if view.lanes.some(({ span }) => span !== null)}
+		{#if view.lanes.some(({ high, low, span }) => (span ?? low ?? high) !== null)}
 			<button
 				type="button"
 				class="btn"

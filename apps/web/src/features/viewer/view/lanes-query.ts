@@ -5,6 +5,7 @@ import { filtered, LANE_KINDS, type Lane, MAX_VIEW_SIGNALS } from "./view.ts";
  * Parses the `lanes` parameter, as in `a/ecg;tall,a/temp|b/temp;min=10;max=30`. Skips invalid and repeated parts.
  * `filter=` has an expression whose `%`, `,` and `;` are percent-encoded.
  * `filter` alone repeats the last one, which keeps the URL of an EEG short.
+ * `max=` limits the axis that is shown, which for a spectrogram is the frequency. `othermax=` keeps the limit of the other one.
  *
  * @param sensorId the sensor of the signals that name none
  */
@@ -16,14 +17,17 @@ export function readLanes(text: string | null, sensorId = ""): Lane[] {
 		const filter = options.includes("filter") ? lastFilter : readFilter(options);
 		lastFilter = filter ?? lastFilter;
 		const span = readLimit(options, "span=");
+		const kind = LANE_KINDS.find((each) => options.includes(each)) ?? null;
+		const [highName, hertzName] = maxNamesOf(kind);
 		return {
 			signals: keys.flatMap((key) => readSignals(key)).map(signalKey),
 			isTall: options.includes("tall"),
 			low: readLimit(options, "min="),
-			high: readLimit(options, "max="),
+			high: readLimit(options, highName),
+			highHz: readLimit(options, hertzName),
 			span: span !== null && span > 0 ? span : null,
 			isLog: options.includes("log"),
-			kind: LANE_KINDS.find((kind) => options.includes(kind)) ?? null,
+			kind,
 			hidden: options.flatMap((option) => /^hide=(\d{1,3})$/.exec(option)?.[1] ?? []).map(Number),
 			filter,
 		};
@@ -40,11 +44,13 @@ export function readLanes(text: string | null, sensorId = ""): Lane[] {
 export function writeLanes(lanes: readonly Lane[], sensorId = ""): string {
 	const prefix = prefixOf(sensorId);
 	let lastFilter: string | null = null;
-	const written = lanes.map(({ filter, hidden, high, isLog, isTall, kind, low, signals, span }) => {
+	const written = lanes.map(({ filter, hidden, high, highHz, isLog, isTall, kind, low, signals, span }) => {
 		const parts = [signals.map((key) => (key.startsWith(prefix) ? key.slice(prefix.length) : key)).join("|")];
 		if (isTall) parts.push("tall");
 		if (low !== null) parts.push(`min=${low}`);
-		if (high !== null) parts.push(`max=${high}`);
+		const [highName, hertzName] = maxNamesOf(kind);
+		if (high !== null) parts.push(highName + high);
+		if (highHz !== null) parts.push(hertzName + highHz);
 		if (span !== null) parts.push(`span=${span}`);
 		if (isLog) parts.push("log");
 		if (kind !== null) parts.push(kind);
@@ -56,6 +62,10 @@ export function writeLanes(lanes: readonly Lane[], sensorId = ""): string {
 	});
 	return written.join(",");
 }
+
+/** Returns the names of the options for the highest value and the highest frequency. */
+const maxNamesOf = (kind: Lane["kind"]): [string, string] =>
+	kind === "spectrogram" ? ["othermax=", "max="] : ["max=", "othermax="];
 
 const prefixOf = (sensorId: string): string => signalKey({ sensorId, attributeId: "" });
 

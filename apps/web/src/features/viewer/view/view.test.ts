@@ -6,6 +6,7 @@ import {
 	changed,
 	grouped,
 	LANE_KINDS,
+	type Lane,
 	MAX_VIEW_SIGNALS,
 	moved,
 	overlaid,
@@ -31,19 +32,19 @@ it.each([
 	],
 	["enlarges a lane", (lanes) => changed(lanes, "s/c", { isTall: true }), "a|b;min=0,c;tall,d"],
 	[
-		"filters lanes, and drops their limits",
+		"filters lanes, and keeps their limits",
 		(lanes) => withFilter(lanes, ["s/b", "s/d"], "min(x,1)"),
-		"a|b;filter=min(x%2C1),c,d;filter",
+		"a|b;min=0;filter=min(x%2C1),c,d;filter",
 	],
 	[
 		"keeps the filter of a separated signal",
 		(lanes) => separated(withFilter(lanes, ["s/a"], "-x"), "s/b"),
-		"a;filter=-x,b;filter,c,d",
+		"a;min=0;filter=-x,b;filter,c,d",
 	],
 	[
 		"groups only signals with one filter",
 		(lanes) => grouped(withFilter(lanes, ["s/c"], "-x"), () => ""),
-		"a|b|d,c;filter=-x",
+		"a|b|d;min=0,c;filter=-x",
 	],
 ])("%s", (_, change, expected) => {
 	expect(writeLanes(change(readLanes("a|b;min=0,c,d", "s")), "s")).toBe(expected);
@@ -61,6 +62,7 @@ it("reads the lanes that it writes, whatever characters the IDs have", async () 
 				isTall: fc.boolean(),
 				low: limit,
 				high: limit,
+				highHz: limit,
 				span: fc.option(fc.double({ min: 1e-9, max: 1e9, noNaN: true })),
 				isLog: fc.boolean(),
 				kind: fc.option(fc.constantFrom(...LANE_KINDS)),
@@ -77,6 +79,23 @@ it("reads the lanes that it writes, whatever characters the IDs have", async () 
 			},
 		),
 	);
+});
+
+it.each<[string, (lanes: readonly Lane[]) => Lane[]]>([
+	["a filter", (lanes) => withFilter(withFilter(lanes, ["s/a"], "x"), ["s/a"], "-x")],
+	["a kind", (lanes) => changed(changed(lanes, "s/a", { kind: "spectrogram" }), "s/a", { kind: null })],
+	["an overlay", (lanes) => without(separated(overlaid(lanes, "s/z", "s/a"), "s/a"), "s/z")],
+	[
+		"a group",
+		(lanes) =>
+			grouped(
+				grouped(lanes, () => ""),
+				(key) => key,
+			),
+	],
+])("keeps the other settings when %s is set and taken back", (_, change) => {
+	const text = "a;tall;min=1;max=2;log;hide=1;filter=-x,b;max=40;spectrogram;filter";
+	expect(writeLanes(change(readLanes(text, "s")), "s")).toBe(text);
 });
 
 it("opens what it can of a damaged URL", () => {

@@ -12,6 +12,8 @@ export interface Lane {
 	/** Height of the left value axis, in the same unit. It is centred on the values, and replaces the limits. */
 	readonly span: number | null;
 	readonly isLog: boolean;
+	/** The highest frequency of its spectrogram. Null for all. */
+	readonly highHz: number | null;
 	/** Null for the signal's own kind. Only a single signal can have another. */
 	readonly kind: (typeof LANE_KINDS)[number] | null;
 	/** Indexes of the first signal's components that are not drawn. */
@@ -32,6 +34,7 @@ export const laneOf = (...signals: string[]): Lane => ({
 	isTall: false,
 	...AUTOMATIC_SCALE,
 	isLog: false,
+	highHz: null,
 	kind: null,
 	hidden: [],
 	filter: null,
@@ -66,21 +69,16 @@ export function changed(lanes: readonly Lane[], key: string, change: Partial<Lan
 	return lanes.map((lane) => (lane.signals.includes(key) ? { ...lane, ...change } : lane));
 }
 
-/** Sets or removes the filter of the lanes of some signals. That removes their limits, which suited other values. */
+/** Sets or removes the filter of the lanes of some signals. */
 export function withFilter(lanes: readonly Lane[], keys: readonly string[], filter: string | null): Lane[] {
-	return lanes.map((lane) => {
-		const changes = lane.filter !== filter && lane.signals.some((key) => keys.includes(key));
-		return changes ? { ...lane, filter, ...AUTOMATIC_SCALE } : lane;
-	});
+	return lanes.map((lane) => (lane.signals.some((key) => keys.includes(key)) ? { ...lane, filter } : lane));
 }
 
 /** Sets the span of the lanes whose first signal has one in `spans`. */
 export function withSpans(lanes: readonly Lane[], spans: ReadonlyMap<string, number>): Lane[] {
 	return lanes.map((lane) => {
 		const span = spans.get(lane.signals[0]!);
-		return span === undefined
-			? lane
-			: { ...lane, ...AUTOMATIC_SCALE, span: Number(span.toPrecision(3)), isLog: false };
+		return span === undefined ? lane : { ...lane, ...AUTOMATIC_SCALE, span: Number(span.toPrecision(3)) };
 	});
 }
 
@@ -90,28 +88,31 @@ export function moved(lanes: readonly Lane[], key: string, target: string): Lane
 	return lanes.toSpliced(from, 1).toSpliced(indexOf(lanes, target), 0, ...lanes.slice(from, from + 1));
 }
 
-/** Moves a signal into the lane of another signal, `target`. */
+/** Moves a signal into the lane of another signal, `target`. A lane has one filter, so both need the same. */
 export function overlaid(lanes: readonly Lane[], key: string, target: string): Lane[] {
 	return without(lanes, key).map((lane) =>
 		lane.signals.includes(target) ? { ...lane, kind: null, signals: [...lane.signals, key] } : lane,
 	);
 }
 
+/** Returns a lane for one signal of a lane, with the settings that apply to that signal. */
+const ownLane = (lane: Lane, key: string): Lane => filtered([lane], (each) => each === key)[0]!;
+
 /** Moves an overlaid signal into a new lane below. */
 export function separated(lanes: readonly Lane[], key: string): Lane[] {
 	const index = indexOf(lanes, key);
-	return without(lanes, key).toSpliced(index + 1, 0, {
-		...laneOf(key),
-		filter: lanes[index]?.filter ?? null,
-	});
+	return without(lanes, key).toSpliced(index + 1, 0, ownLane(lanes[index]!, key));
 }
 
-/** Returns one lane for each group of signals, such as for each unit. Each signal keeps its filter. */
+/** Returns one lane for each group of signals, such as for each unit. Each signal keeps its filter and its kind. */
 export function grouped(lanes: readonly Lane[], groupOf: (key: string) => string): Lane[] {
-	const all = lanes.flatMap(({ filter, signals }) => signals.map((key) => ({ key, filter })));
-	const groups = Map.groupBy(all, ({ filter, key }) => JSON.stringify([groupOf(key), filter]));
+	const all = lanes.flatMap((lane) => lane.signals.map((key) => ownLane(lane, key)));
+	const groups = Map.groupBy(all, ({ filter, kind, signals: [key] }) =>
+		JSON.stringify([groupOf(key!), filter, kind && key]),
+	);
+	// As in `overlaid`, the first signal's settings apply.
 	return [...groups.values()].map((group) => ({
-		...laneOf(...group.map(({ key }) => key)),
-		filter: group[0]!.filter,
+		...group[0]!,
+		signals: group.flatMap(({ signals }) => signals),
 	}));
 }
