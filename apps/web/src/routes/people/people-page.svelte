@@ -85,7 +85,7 @@ function roomsOf({ room_ids }: HostedPerson): string {
 			{/snippet}
 		</EmptyState>
 	{:else}
-		<div class="cluster gap-2">
+		<div class="cluster gap-2 print:hidden">
 			<input
 				class="input min-w-0 phone:flex-[1_1_45%]"
 				type="search"
@@ -139,15 +139,17 @@ function roomsOf({ room_ids }: HostedPerson): string {
 	gap: 8px 12px;
 }
 
-@container (max-width: 800px) {
-	.list :global(.person-columns) {
-		grid-template-columns: minmax(0, 1.3fr) minmax(0, 1fr);
-		column-gap: 8px;
-		align-items: start;
-	}
+@media screen {
+	@container (max-width: 800px) {
+		.list :global(.person-columns) {
+			grid-template-columns: minmax(0, 1.3fr) minmax(0, 1fr);
+			column-gap: 8px;
+			align-items: start;
+		}
 
-	.list > .head {
-		display: none;
+		.list > .head {
+			display: none;
+		}
 	}
 }
 </style>
