@@ -121,10 +121,10 @@ export const roomApi = {
 		rest.request(pathOf(id, "/simulations"), { method: "POST", body: { scenario } }),
 	endSimulation: (id: string, scenario: string) =>
 		rest.request(pathOf(id, `/simulations/${encodeURIComponent(scenario)}`), { method: "DELETE" }),
-	bring: (id: string, sensor: string, audience?: RoomAudience) =>
+	bring: (id: string, sensor: string, audience?: RoomAudience, history?: "all") =>
 		rest.request(pathOf(id, `/sensors/${encodeURIComponent(sensor)}`), {
 			method: "POST",
-			body: { audience },
+			body: { audience, history },
 		}),
 	pauseMine: (id: string) =>
 		rest.request(`/api/me/rooms/${encodeURIComponent(id)}/sensors`, {

@@ -1,10 +1,11 @@
 <script lang="ts">
 import type { RoomView } from "@sensocto/protocol";
+import { accountApi, type MyData } from "../../api/account-api.ts";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { replayApi } from "../../api/replay-api.ts";
 import { roomApi } from "../../api/room-api.ts";
-import { sensorApi } from "../../api/sensor-api.ts";
 import { SPEEDS } from "../../stores/clock/speeds.ts";
+import { NamedSensors } from "../../stores/named-sensors.svelte.ts";
 import { playingSpeed } from "../../text/playing-time.ts";
 import Problem from "../../ui/problem.svelte";
 import { activeReplays } from "./active-replays.svelte.ts";
@@ -26,14 +27,30 @@ const { name, sensors, span, shown, close }: Props = $props();
 
 const attempt = new Attempt();
 let rooms = $state.raw<readonly RoomView[]>([]);
-/** The user's sensors that others can see only in rooms. */
-let hidden = $state.raw<readonly string[]>([]);
+let own = $state.raw<MyData["sensors"]>([]);
 let room = $state("");
 let speed = $state(1);
 let isLoop = $state(false);
 let isOnlyShown = $state(false);
-let addsToRoom = $state(true);
 let isBusy = $state(false);
+
+const named = new NamedSensors(() => sensors);
+/** The user's sensors that others can see only in rooms. */
+const hidden = $derived(
+	own.filter(({ sensor_id, visibility }) => sensors.includes(sensor_id) && visibility === "room"),
+);
+const sharingOf = ({ rooms: shared }: MyData["sensors"][number]) =>
+	shared.find(({ room_id }) => room_id === room);
+const isPaused = (sensor: MyData["sensors"][number]): boolean => sharingOf(sensor)?.paused === true;
+/** Adding a paused sensor would resume its sharing. */
+const addable = $derived(
+	hidden.filter((each) => !isPaused(each) && (sharingOf(each)?.live ?? "none") === "none"),
+);
+// A device would also share its future data, and adding any sensor resumes a paused practice.
+const isPreselected = $derived(
+	!own.some(isPaused) && addable.every(({ sensor_id }) => named.find(sensor_id)?.connector_id === "import"),
+);
+let addsToRoom = $derived(room !== "" && isPreselected);
 
 $effect(() => {
 	// Users without rooms or without an account replay in the lobby.
@@ -43,24 +60,18 @@ $effect(() => {
 		},
 		() => {},
 	);
-	void findHidden(sensors);
-});
-
-async function findHidden(ids: readonly string[]): Promise<void> {
-	const found = await Promise.all(
-		ids.map(async (id) => {
-			const access = await sensorApi.access(id).catch(() => undefined);
-			return access?.owner === "you" && access.visibility === "room" ? [id] : [];
-		}),
+	accountApi.myData().then(
+		(data) => (own = data.sensors),
+		() => {},
 	);
-	hidden = found.flat();
-}
+});
 
 async function play(): Promise<void> {
 	const range = isOnlyShown ? shown?.() : span;
 	isBusy = true;
 	await attempt.run(async () => {
-		if (room !== "" && addsToRoom) for (const id of hidden) await roomApi.bring(room, id);
+		if (addsToRoom)
+			for (const { sensor_id } of addable) await roomApi.bring(room, sensor_id, undefined, "all");
 		await activeReplays.change(() =>
 			replayApi.play({
 				name: name.slice(0, 200),
@@ -100,7 +111,10 @@ async function play(): Promise<void> {
 			{/each}
 		</select>
 	</label>
-	{#if room !== "" && hidden.length > 0}
+	{#if hidden.some(isPaused)}
+		<p>Your sharing with this room stays paused. People in it see only the times that you have shared.</p>
+	{/if}
+	{#if room !== "" && addable.length > 0}
 		<label class="check hstack gap-2.5 touch-target">
 			<input type="checkbox" class="checkbox" bind:checked={addsToRoom}>
 			<span>
@@ -108,7 +122,7 @@ async function play(): Promise<void> {
 				room see neither the originals nor the replay.
 			</span>
 		</label>
-	{:else if hidden.length > 0}
+	{:else if room === "" && hidden.length > 0}
 		<p>In the lobby, the replay is visible only to people who share a room with the original sensors.</p>
 	{/if}
 	{#if shown}

@@ -19,7 +19,14 @@ let isOpen = $state(false);
 let at = $state(0);
 let text = $state("");
 let duration = $state(0);
-let sensorId = $state("");
+let chosenId = $state("");
+/** The sensors that were present at the annotated time. */
+const sensors = $derived(
+	live.sensors.filter(
+		({ last_seen_at, status }) => status === "online" || (last_seen_at ?? 0) >= at - duration,
+	),
+);
+const sensorId = $derived(sensors.some(({ sensor_id }) => sensor_id === chosenId) ? chosenId : "");
 let chosen = $state<AnnotationAudience>();
 /** If only hosts can see the signals, annotations default to hosts only as well. */
 const audience = $derived(chosen ?? (live.room?.live_audience === "hosts" ? "hosts" : "room"));
@@ -71,9 +78,9 @@ const save = (event: SubmitEvent, close: () => void) => {
 			</label>
 			<label class="field">
 				Applies to
-				<select class="select" bind:value={sensorId} data-testid="mark-sensor">
+				<select class="select" bind:value={() => sensorId, (id) => (chosenId = id)} data-testid="mark-sensor">
 					<option value="">everyone</option>
-					{#each live.sensors as { sensor_id, sensor_name } (sensor_id)}
+					{#each sensors as { sensor_id, sensor_name } (sensor_id)}
 						<option value={sensor_id}>{sensor_name}</option>
 					{/each}
 				</select>
