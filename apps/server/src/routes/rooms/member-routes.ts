@@ -8,6 +8,7 @@ import type { RoomRows } from "../../domain/rooms/room-rows.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import type { RoomSharing } from "../../domain/rooms/sharing/room-sharing.ts";
 import type { WaitingRooms } from "../../domain/rooms/waiting-room.ts";
+import { toIso } from "../../infrastructure/iso-time.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { mayRemoveMember } from "../../policy/may.ts";
 import { roomParams } from "./room-routes.ts";
@@ -50,7 +51,8 @@ export async function memberRoutes(app: TypedApp, context: MemberRoutesContext):
 				...[...room.members].flatMap(([id, role]) => {
 					const guest = guests.entries.get(id)?.guest;
 					if (guest === undefined) return [];
-					const member = { id, name: guest.name, role, is_guest: true, joined_at: null };
+					const joined_at = toIso(room.joinedAt.get(id) ?? null);
+					const member = { id, name: guest.name, role, is_guest: true, joined_at };
 					return guest.isRemembered ? { ...member, is_remembered: true as const } : member;
 				}),
 			];

@@ -5,6 +5,7 @@ import { reportHref, screenHref } from "../../api/session-api.ts";
 import { counted } from "../../text/counted.ts";
 import { dateTimeText } from "../../text/date-text.ts";
 import { duration } from "../../text/duration.ts";
+import { peopleAt } from "./attendance.ts";
 
 interface Props {
 	sessions: readonly GuidedSession[];
@@ -26,7 +27,7 @@ function confirm(session: GuidedSession): void {
 
 <ul>
 	{#each sessions as session (session.id)}
-		{@const { from, id, participants, room_id, to } = session}
+		{@const { from, id, room_id, to } = session}
 		{@const roomName = roomNameOf?.(room_id)}
 		<li data-testid="session">
 			<a href={to === null ? screenHref(room_id) : reportHref(id)}>
@@ -34,7 +35,7 @@ function confirm(session: GuidedSession): void {
 				<small>
 					{dateTimeText(from)}
 					· {to === null ? "Running now" : duration(Date.parse(to) - Date.parse(from))} ·
-					{session.is_practice ? "Alone" : counted(participants.length, "person", "people")}
+					{session.is_practice ? "Alone" : counted(peopleAt(session).size, "person", "people")}
 					{roomName ? `· ${roomName}` : ""}
 				</small>
 			</a>

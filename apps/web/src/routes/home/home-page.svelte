@@ -16,6 +16,7 @@ import { Loaded } from "../../ui/loaded.svelte.ts";
 import Loading from "../../ui/loading.svelte";
 import OnDemand from "../../ui/on-demand.svelte";
 import NoAccess from "../lobby/no-access.svelte";
+import MergeCard from "../settings/merge-card.svelte";
 import ConcernList from "./concern-list.svelte";
 import FirstStart from "./first-start.svelte";
 import GroupCard from "./group-card.svelte";
@@ -86,6 +87,7 @@ $effect(() => {
 	<Loading class="page" />
 {:else if isFirstStart}
 	<div class="page vstack gap-3.5">
+		<MergeCard isOffer />
 		<ConcernList />
 		<FirstStart />
 		<SavedViewList />
@@ -105,6 +107,7 @@ $effect(() => {
 				{/each}
 			</nav>
 		{/if}
+		<MergeCard isOffer />
 		<RunningSessions />
 		{#if view === "live"}
 			<p class="text-md text-soft">

@@ -2,7 +2,7 @@ import type { HostedPerson, ProgressSummary } from "@sensocto/protocol/schemas";
 import { progressHref } from "../../features/practice/practice-api.ts";
 import { changeText } from "../../features/practice/trend-text.ts";
 import { dayText } from "../../text/date-text.ts";
-import { daysPractised, isBehind } from "../people/person-summary.ts";
+import { daysPractised, isBehind, lastSeenAt } from "../people/person-summary.ts";
 import { sharedWeek } from "../people/shared-week.ts";
 import { followingFact } from "../report/headline.ts";
 import type { AttentionItem } from "./attention-items.ts";
@@ -53,8 +53,8 @@ function feelingReasons(summary: ProgressSummary | undefined): Reason[] {
 }
 
 function attendanceReasons(person: HostedPerson, nowMs: number): Reason[] {
-	const { follow_up, last_attended_at, last_session } = person;
-	const seenAt = [last_attended_at, last_session?.from].filter(Boolean).sort().at(-1);
+	const { follow_up } = person;
+	const seenAt = lastSeenAt(person);
 	if (follow_up?.is_absent && seenAt !== undefined)
 		return [{ kind: "absent", text: `Absent since ${dayText(seenAt)}` }];
 	if (!isBehind(person, nowMs)) return [];

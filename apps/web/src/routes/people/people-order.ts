@@ -1,6 +1,6 @@
 import type { HostedPerson } from "@sensocto/protocol/schemas";
 import { isOld, mainMeasure } from "../../features/practice/trend-text.ts";
-import { daysPractised, type PersonSummary } from "./person-summary.ts";
+import { daysPractised, lastSeenAt, type PersonSummary } from "./person-summary.ts";
 import { isWeekKnown } from "./shared-week.ts";
 
 /** The orders of the list. Each starts with the people who are most likely to need their host. */
@@ -42,7 +42,7 @@ function rankOf(
 		case "name":
 			return undefined;
 		case "session":
-			return person.last_session === null ? undefined : Date.parse(person.last_session.from);
+			return Date.parse(lastSeenAt(person) ?? "") || undefined;
 		case "days":
 			return isWeekKnown(person, nowMs) ? daysPractised(person, nowMs) : undefined;
 		case "minutes":

@@ -10,7 +10,7 @@ import { roundedText } from "../../text/number-text.ts";
 import { word } from "../../text/word.ts";
 import ShortName from "../../ui/short-name.svelte";
 import { followingFact } from "../report/headline.ts";
-import { isBehind } from "./person-summary.ts";
+import { isBehind, lastSeenAt } from "./person-summary.ts";
 import type { RowSummaries } from "./row-summaries.svelte.ts";
 import SharedDays from "./shared-days.svelte";
 import { isWeekKnown, sharedWeek, sharedWeekText } from "./shared-week.ts";
@@ -29,6 +29,7 @@ interface Props {
 const { person, token, rooms, summaries }: Props = $props();
 
 const { last_session: last, name } = $derived(person);
+const seenAt = $derived(lastSeenAt(person));
 const nowMs = session.calendarNow();
 const loaded = $derived(summaries.of(person));
 const summary = $derived(typeof loaded === "string" ? undefined : loaded);
@@ -61,10 +62,10 @@ const origin = $derived(person.is_simulated ? word("simulated") : rooms);
 			<b class="block truncate font-semibold text-link"><ShortName {name} /></b>
 			<small class="block truncate text-caption">{origin}</small>
 			<small class="block text-xs {person.follow_up?.is_absent ? "text-warn" : "text-muted"}">
-				{#if last && person.follow_up?.is_absent}
-					Absent since {dayText(last.from)}
-				{:else if last}
-					Last session {isOld(last.from, nowMs) ? dateText(last.from) : dayText(last.from)}
+				{#if seenAt && person.follow_up?.is_absent}
+					Absent since {dayText(seenAt)}
+				{:else if seenAt}
+					Last session {isOld(seenAt, nowMs) ? dateText(seenAt) : dayText(seenAt)}
 				{:else if person.shares_practice}
 					No sessions yet
 				{/if}
@@ -117,9 +118,11 @@ const origin = $derived(person.is_simulated ? word("simulated") : rooms);
 	}
 }
 
-@container (max-width: 800px) {
-	.wide {
-		grid-column: span 2;
+@media screen {
+	@container (max-width: 800px) {
+		.wide {
+			grid-column: span 2;
+		}
 	}
 }
 </style>

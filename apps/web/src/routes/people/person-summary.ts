@@ -42,3 +42,8 @@ export function isBehind(person: HostedPerson, nowMs: number): boolean {
 	const done = daysPractised(person, nowMs);
 	return due !== null && isWeekKnown(person, nowMs) && done < due / 2 && due - done >= 2;
 }
+
+/** Returns the start of the last session that a person joined or was measured in. */
+export function lastSeenAt({ last_attended_at, last_session }: HostedPerson): string | undefined {
+	return [last_attended_at, last_session?.from].filter(Boolean).sort().at(-1);
+}

@@ -3,7 +3,6 @@ import CloudOff from "@lucide/svelte/icons/cloud-off";
 import type { MainResults } from "@sensocto/results";
 import { onMount, untrack } from "svelte";
 import { ApiError } from "../../api/api-error.ts";
-import { Attempt } from "../../api/attempt.svelte.ts";
 import { reportHref } from "../../api/session-api.ts";
 import { outbox } from "../../features/outbox/outbox.svelte.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
@@ -25,10 +24,7 @@ const { id }: { id: string } = $props();
 /** Time for which the page waits for the report, so that it does not change under the user's eyes, in ms. */
 const PATIENCE_MS = 2_000;
 
-const attempt = new Attempt();
 let isPatient = $state(true);
-let isDiscarding = $state(false);
-let isDiscarded = false;
 
 const practice = $derived(outbox.unsent.find((each) => each.id === id));
 const isFinished = $derived(practice !== undefined && practice.state.kind !== "running");
@@ -54,8 +50,7 @@ const advice = $derived.by(() => {
 	if (main === undefined) return unmeasuredAdvice();
 	return problem === null ? undefined : problemAdvice(problem);
 });
-const isRefused = $derived(practice?.state.kind === "refused");
-let hasDetails = $derived(isRefused);
+let hasDetails = $state(false);
 
 onMount(() => {
 	const timer = setTimeout(() => (isPatient = false), PATIENCE_MS);
@@ -64,7 +59,7 @@ onMount(() => {
 $effect(() => {
 	if (outbox.all === undefined || isFinished) return;
 	// A practice that is still running has moved to another tab.
-	const href = practice !== undefined || isDiscarded ? "/" : reportHref(id);
+	const href = practice !== undefined ? "/" : reportHref(id);
 	untrack(() => router.navigate(href, { replace: true }));
 });
 $effect(() => {
@@ -73,12 +68,6 @@ $effect(() => {
 	const computing = outbox.samples(id).then((chunks) => deviceResults(finished, chunks));
 	results = new Loaded(computing.finally(() => (isComputed = true)));
 });
-
-function discard(): void {
-	isDiscarded = isDiscarding;
-	if (isDiscarding) void attempt.run(() => outbox.discard(id));
-	isDiscarding = true;
-}
 </script>
 
 <PageHeader title={practice?.name ?? "Practice"} />
@@ -124,16 +113,6 @@ function discard(): void {
 					</dl>
 				{/if}
 				<p class="text-sm text-soft">You get the full report when the server has this practice.</p>
-				<button
-					type="button"
-					class="btn"
-					class:btn-error={isDiscarding}
-					onclick={discard}
-					onblur={() => (isDiscarding = false)}
-				>
-					{isDiscarding ? "Discard permanently" : "Discard"}
-				</button>
-				<Problem message={attempt.problem} />
 			</div>
 		{/snippet}
 	</PracticeDone>

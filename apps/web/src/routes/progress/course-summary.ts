@@ -1,5 +1,6 @@
 import type { GuidedSession, MyPlans, ProgressEntry } from "@sensocto/protocol/schemas";
 import { overlaps, type Pause, type Period } from "../../features/practice/course-weeks.ts";
+import { hasAttended } from "../../features/sessions/attendance.ts";
 
 /** Counts the sessions with both answers, and those after which the person felt better or worse. */
 export function feelingChanges(
@@ -34,11 +35,7 @@ export function attendanceOf(
 ): Record<"attended" | "held" | "paused", number> {
 	const count = (some: readonly Meeting[]): number =>
 		new Set(some.map(({ from, room_id }) => room_id + new Date(from).toDateString())).size;
-	const hasPerson = ({ attendees = [], participants }: Meeting): boolean =>
-		attendees.includes(personId) ||
-		participants.some(
-			({ sensors, user_id }) => user_id === personId || sensors.some((id) => `sensor:${id}` === personId),
-		);
+	const hasPerson = (session: Meeting): boolean => hasAttended(personId, session);
 	const finished = sessions.filter(({ to }) => to !== null);
 	const isPaused = ({ from, to }: Meeting): boolean =>
 		pauses.some((pause) => overlaps(pause, { from: Date.parse(from), until: Date.parse(to!) }));

@@ -3,7 +3,8 @@ import { currentBadFeelings, kindsOf, likeSessions } from "@sensocto/protocol";
 import type { ProgressEntry } from "@sensocto/protocol/schemas";
 import { untrack } from "svelte";
 import { ApiError } from "../../api/api-error.ts";
-import { isDemoPerson } from "../../api/demo-names.ts";
+import { DEMO_PERSON_ID, isDemoPerson } from "../../api/demo-names.ts";
+import { roomApi } from "../../api/room-api.ts";
 import { reportHref, sessionApi } from "../../api/session-api.ts";
 import { outbox } from "../../features/outbox/outbox.svelte.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
@@ -12,12 +13,13 @@ import { type Course, readCourse } from "../../features/practice/course.ts";
 import { DemoHistory } from "../../features/practice/demo-history.svelte.ts";
 import { practiceOnDevice } from "../../features/practice/own-week.svelte.ts";
 import PausedSharing from "../../features/practice/paused-sharing.svelte";
-import { practiceApi } from "../../features/practice/practice-api.ts";
+import { practiceApi, progressHref } from "../../features/practice/practice-api.ts";
 import PracticeSharing from "../../features/practice/practice-sharing.svelte";
 import ProgressChart from "../../features/practice/progress-chart.svelte";
 import { measuresFor, restingMeasures, valuesOf } from "../../features/practice/progress-measures.ts";
 import TrendSentence from "../../features/practice/trend-sentence.svelte";
 import { MAX_FOR_RANGE, MIN_FOR_RANGE } from "../../features/practice/usual-range.ts";
+import { sinceJoining } from "../../features/sessions/attendance.ts";
 import { person } from "../../stores/account/me.svelte.ts";
 import { isHostOf, myRooms } from "../../stores/account/my-rooms.svelte.ts";
 import { ownCache } from "../../stores/account/own-cache.ts";
@@ -31,6 +33,7 @@ import { word } from "../../text/word.ts";
 import EmptyState from "../../ui/empty-state.svelte";
 import Loading from "../../ui/loading.svelte";
 import { isPausedNow } from "../people/shared-week.ts";
+import MergeCard from "../settings/merge-card.svelte";
 import CourseOverview from "./course-overview.svelte";
 import PersonPlan from "./person-plan.svelte";
 import SessionList from "./session-list.svelte";
@@ -81,7 +84,10 @@ const rooms = $derived(
 // The string keeps a reload of the same rooms from repeating the requests.
 const roomIds = $derived(isMe || people.value ? rooms.map(({ id }) => id).join() : undefined);
 const meetings = new Current(() => {
-	const lists = roomIds?.split(",").filter(Boolean).map(sessionApi.inRoom);
+	const lists = roomIds
+		?.split(",")
+		.filter(Boolean)
+		.map((roomId) => meetingsIn(roomId, personId!));
 	return lists && Promise.all(lists).then((each) => each.flat());
 });
 const hasAttended = $derived(meetings.value?.some(({ attendees }) => attendees?.includes(personId!)));
@@ -119,6 +125,11 @@ const otherRooms = $derived(
 	person.me?.restricted_to ? [] : (myRooms.all ?? []).filter(({ my_role }) => my_role !== "owner"),
 );
 
+async function meetingsIn(roomId: string, who: string) {
+	const [held, members] = await Promise.all([sessionApi.inRoom(roomId), roomApi.members(roomId)]);
+	return sinceJoining(who, members.find(({ id }) => id === who)?.joined_at, held);
+}
+
 async function load(who: string, signal: AbortSignal): Promise<void> {
 	const onpage = (soFar: readonly ProgressEntry[], kind: "resting" | undefined): boolean => {
 		if (kind === undefined) loaded = { ...current, personId: who, soFar };
@@ -152,12 +163,19 @@ const hrefOf = (id: string): string =>
 <PageHeader title={isOwn ? "Your progress" : personName ? `Progress of ${personName}` : "Progress"} />
 
 <div class="page report">
+	{#if isOwn}
+		<MergeCard isOffer />
+	{/if}
 	{#if latest && personId && isDemoPerson(personId)}
 		<p class="text-soft" data-testid="progress-example">
 			<span class="tag">{word("simulated")}</span>
 			{exampleId
 				? `You have no results yet. This example shows ${personName} from the demo room.`
 				: "This person is part of the demo."}
+			{#if personId !== DEMO_PERSON_ID}
+				<span>Their earlier weeks have no simulated practice.</span>
+				<a class="text-link underline" href={progressHref(DEMO_PERSON_ID)}>See a full course</a>
+			{/if}
 		</p>
 	{/if}
 	{#if personName}

@@ -4,7 +4,9 @@ import { ApiError } from "../../api/api-error.ts";
 import { screenHref, sessionApi } from "../../api/session-api.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
 import RoomFilter from "../../features/rooms/room-filter.svelte";
+import { hasAttended } from "../../features/sessions/attendance.ts";
 import SessionList from "../../features/sessions/session-list.svelte";
+import { person } from "../../stores/account/me.svelte.ts";
 import { myRooms } from "../../stores/account/my-rooms.svelte.ts";
 import { Current } from "../../stores/current.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
@@ -18,16 +20,20 @@ const PAGE = 50;
 
 /** Returns the sessions of the hosted rooms and those that the user took part in, newest first. */
 async function read(roomIds: readonly string[]): Promise<GuidedSession[]> {
-	const lists = await Promise.all([sessionApi.mine(), ...roomIds.map(sessionApi.inRoom)]);
+	// Only a room's list names the people who joined without a sensor.
+	const isListed = (session: GuidedSession): boolean =>
+		hosted.some(({ id }) => id === session.room_id) || hasAttended(person.me?.id ?? "", session);
+	const inRooms = roomIds.map(async (id) => (await sessionApi.inRoom(id)).filter(isListed));
+	const lists = await Promise.all([sessionApi.mine(), ...inRooms]);
 	const byId = new Map(lists.flat().map((session) => [session.id, session]));
 	return [...byId.values()].sort((a, b) => Date.parse(b.from) - Date.parse(a.from));
 }
 
 const { hosted } = $derived(myRooms);
 // The string keeps a reload of the same rooms from repeating the requests.
-const hostedIds = $derived(myRooms.all && hosted.map(({ id }) => id).join());
+const roomIds = $derived(myRooms.all?.map(({ id }) => id).join());
 const sessions = new Current(() =>
-	hostedIds === undefined ? undefined : read(hostedIds.split(",").filter(Boolean)),
+	roomIds === undefined ? undefined : read(roomIds.split(",").filter(Boolean)),
 );
 const problem = $derived(sessions.error ? ApiError.from(sessions.error).message : myRooms.problem);
 const roomId = $derived(router.query.get("room"));

@@ -34,9 +34,7 @@ const hasAccount = $derived(me?.role === "user" || me?.role === "admin");
 	<Loading class="page" />
 {:else if hasAccount}
 	<div class="page card-grid-420 items-start gap-3.5">
-		{#if me.email !== null}
-			<MergeCard {me} />
-		{/if}
+		<MergeCard />
 		<OffersCard />
 		<ProfileCard {me} />
 		<UnitsCard />

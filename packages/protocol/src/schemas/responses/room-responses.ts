@@ -170,7 +170,7 @@ export const roomMemberSchema = z.object({
 	role: roomRole,
 	is_guest: z.boolean(),
 	is_remembered: z.literal(true).optional().describe("Set for a guest who chose to be remembered."),
-	joined_at: z.iso.datetime().nullable().describe("Null for guests."),
+	joined_at: z.iso.datetime().nullable().describe("Null if unknown."),
 });
 
 /** Preview of a room, shown to a user who has its code and is about to join. */
