@@ -32,12 +32,15 @@ const shown = $derived(signal.kind === "spectrogram" ? HERTZ : plots[0]?.lines[0
 const kinds = $derived(lane.signals.length === 1 ? kindsOf(signal) : []);
 
 /** The signals that fit into this lane. */
-const candidates = $derived.by(() => {
+const fitting = $derived.by(() => {
 	if (plots.length === 0 || signal.kind !== null || lane.signals.length >= MAX_SIGNALS) return [];
 	const groups = viewer.signalsOf(lane.signals).flatMap((each) => each.groups);
 	const others = viewer.plotted.filter((other) => !lane.signals.includes(other.key));
 	return others.filter((other) => unitsOf([...groups, ...other.groups]).length <= MAX_UNITS);
 });
+
+/** A lane has one filter. */
+const candidates = $derived(fitting.filter(({ filter }) => filter === signal.filter));
 
 function apply(change: (all: readonly Lane[]) => readonly Lane[]): void {
 	viewer.view.change(change);
@@ -162,16 +165,17 @@ function setKind(name: string): void {
 		{#if candidates.length > 0}
 			<form onsubmit={overlay}>
 				<div class="flex gap-1.5 min-w-0">
-					<select class="select min-w-0" name="other" required aria-label="Signal to overlay">
+					<select class="select min-w-0" name="other" aria-label="Signal to overlay">
 						{#each candidates as other (other.key)}
-							<option value={other.key} disabled={other.filter !== signal.filter}>
-								{other.filter === signal.filter ? other.name : `${other.name} (different filter)`}
-							</option>
+							<option value={other.key}>{other.name}</option>
 						{/each}
 					</select>
 					<button type="submit" class="btn">Overlay</button>
 				</div>
 			</form>
+		{/if}
+		{#if candidates.length < fitting.length}
+			<p>Only signals with the same filter can be overlaid.</p>
 		{/if}
 	</div>
 </details>
