@@ -64,12 +64,12 @@ test("a scenario can be validated and deleted by keyboard, and the dialog restor
 	await expect(page.getByTestId("scenario-verdict")).toContainText("Valid");
 	await tabTo(page, page.getByTestId("scenario-delete"));
 	await page.keyboard.press("Enter");
-	await expect(page.getByRole("dialog")).toBeVisible();
+	await expect(page.getByRole("alertdialog")).toBeVisible();
 	await page.keyboard.press("Escape");
-	await expect(page.getByRole("dialog")).toHaveCount(0);
+	await expect(page.getByRole("alertdialog")).toHaveCount(0);
 	await expect(page.getByTestId("scenario-delete")).toBeFocused();
 	await page.keyboard.press("Enter");
-	await tabTo(page, page.getByTestId("scenario-delete-confirm"));
+	await tabTo(page, page.getByTestId("confirm"));
 	await page.keyboard.press("Enter");
 	await expect(page).toHaveURL(/\/simulator$/);
 	await expect(page.getByRole("main")).toBeFocused();

@@ -53,7 +53,7 @@ test("a person attaches their part of a session, which can be downloaded, import
 	await send("DELETE", `/api/replays/${replays[0].id}`);
 
 	await row.getByRole("button", { name: "Remove" }).click();
-	await row.getByRole("button", { name: "Remove for everyone" }).click();
+	await page.getByTestId("confirm").click();
 	await expect(row).toHaveCount(0);
 	await page.getByTestId("attach").click();
 	await page.getByRole("button", { name: "Attach", exact: true }).click();

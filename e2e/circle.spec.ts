@@ -180,7 +180,7 @@ test("a laptop and its paired phone are one person", async ({ browser, page, pla
 
 	// The laptop can pause the phone without a recording, and can still disconnect it afterwards.
 	await page.getByRole("button", { name: "End session" }).click();
-	await page.getByRole("button", { name: "End now?" }).click();
+	await page.getByTestId("confirm").click();
 	await expect(laptop.getByText("Your breathing is being recorded.")).toBeHidden();
 	await laptop.getByTestId("my-signals").click();
 	await laptop.getByRole("button", { name: "Pause sharing" }).click();

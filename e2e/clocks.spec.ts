@@ -106,7 +106,7 @@ test("deleting the last hour deletes the hour that the viewer shows", async ({ p
 	await page.getByTestId("sensor-care").click();
 	await page.getByText("Delete samples").click();
 	await page.getByTestId("remove").click();
-	await page.getByTestId("remove-really").click();
+	await page.getByTestId("confirm").click();
 	await expect(page.getByTestId("range-statistics")).toContainText(/min\s*90/);
 	await page.reload();
 	expect(await stored()).toEqual([150, 90]);
@@ -143,6 +143,7 @@ test("the viewer follows an inferred offset at the device's times, until the own
 
 	await page.getByText("Delete samples").click();
 	await page.getByTestId("remove").click();
-	await page.getByTestId("remove-really").click();
+	await page.getByTestId("confirm").click();
 	await expect.poll(() => plotted(page, PEAK)).toMatchObject({ times: [] });
+	await expect(page.getByTestId("put-back")).toBeInViewport();
 });

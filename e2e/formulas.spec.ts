@@ -85,7 +85,7 @@ test("a dew point is created from a preset, raises an alarm, and is edited and d
 		await expect(page).toHaveURL("/formulas");
 		await page.getByTestId("formulas").getByRole("link", { name: "Dew point", exact: true }).click();
 		await page.getByTestId("formula-note").getByTestId("formula-delete").click();
-		await page.getByRole("dialog").getByRole("button", { name: "Delete" }).click();
+		await page.getByTestId("confirm").click();
 		await expect(page.getByText("No formulas yet")).toBeVisible();
 		expect(await platform.api("/api/me/thresholds")).toMatchObject({ thresholds: [] });
 	});

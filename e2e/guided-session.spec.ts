@@ -161,7 +161,7 @@ test("a guest joins in four taps, follows a session with few controls, and retur
 	await button(phone, "Done").tap();
 
 	await button(page, "End session").click();
-	await button(page, "End now?").click();
+	await page.getByTestId("confirm").click();
 	await expect(phone.getByRole("link", { name: "Open my report" })).toHaveAttribute("href", /^\/reports\//);
 	await phone.getByRole("link", { name: "Open my report" }).tap();
 	await expect(phone.getByTestId("report-summary")).toContainText(

@@ -66,7 +66,7 @@ test("a host and a participant follow their guides on a server with the supplied
 		await button(page, "Next: Paced breathing").click();
 		await expect(phone.getByTestId("pacer-stage")).toHaveText(/Breathe (in|out)/);
 		await button(page, "End session").click();
-		await button(page, "End now?").click();
+		await page.getByTestId("confirm").click();
 		await button(phone, "Keep my results").click();
 		await expect(phone.getByText("This device will remember you.")).toBeVisible();
 		await link(phone, "Open my report").click();

@@ -28,6 +28,7 @@ test("an admin invites a user to a production server that has no mail server", a
 		await expect(card.getByRole("listitem").first()).toContainText(email);
 	}
 	await card.getByRole("button", { name: "Revoke" }).last().click();
+	await page.getByTestId("confirm").click();
 	await expect(card.getByRole("listitem")).toHaveText([/ivy@example.org/]);
 	expect(await graveFindings(page)).toEqual([]);
 	const { pathname, search } = new URL(await page.getByTestId("invitation-link").innerText());

@@ -231,7 +231,7 @@ test("a guest deletes their data when the session ends", async ({ browser, page,
 	await expect.poll(participants).toHaveLength(1);
 	await post(page, platform, `${path}/${session.id}/next`, { current: 0 });
 	await button(phone, "Delete my data").click();
-	await expect(phone.getByRole("alert")).toContainText("It cannot be undone.");
+	await expect(phone.getByRole("alertdialog")).toContainText("It cannot be undone.");
 	await button(phone, "Delete my data and sign out").click();
 	await expect(phone).toHaveURL(/\/sign-in/);
 	expect(await participants()).toEqual([]);

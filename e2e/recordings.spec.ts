@@ -78,6 +78,7 @@ test("a recording replays without its deleted sensor, and deleting it allows a n
 	await other.getByTestId("play-live-start").click();
 	await other.getByTestId("replaying-stop").click();
 	await other.getByRole("button", { name: /^Delete/ }).click();
+	await other.getByTestId("confirm").click();
 	await expect(other.getByTestId("recording")).toHaveCount(0);
 	await page.getByTestId("record-stop").click();
 	await expect(page.getByTestId("record")).toBeVisible();

@@ -133,6 +133,7 @@ test("annotations sync between browsers while the server is down, and survive a 
 	await mark(bob, "by Bob");
 	await expect(ann.getByTestId("marked").filter({ hasText: "by Bob" })).toBeVisible();
 	await bob.getByRole("button", { name: "Remove before" }).click();
+	await bob.getByTestId("confirm").click();
 	await expect(ann.getByTestId("marked")).toHaveCount(2);
 	await expect(ann.getByTestId("marks-saved")).toHaveText(ON_DEVICE);
 	test.setTimeout(test.info().timeout + ALONE_SECONDS * 2_000);
@@ -280,6 +281,7 @@ test("an annotation about a sensor is shown live, and keeps its text while the s
 	});
 
 	await bob.getByRole("button", { name: "Remove belt slipped" }).click();
+	await bob.getByTestId("confirm").click();
 	await expect(ann.getByTestId("marked")).toHaveCount(1);
 	expect(await stored(platform, room)).toEqual(["for everyone"]);
 });

@@ -36,7 +36,7 @@ test("a room's recording gains a latecomer, whose signals stay readable after a 
 
 	await page.goto(`/rooms/${room.id}/settings`);
 	await page.getByRole("button", { name: "Remove Bo" }).click();
-	await page.getByRole("dialog").getByRole("button", { name: "Remove", exact: true }).click();
+	await page.getByTestId("confirm").click();
 	await expect(page.getByTestId("new-invite-link")).toBeVisible();
 	const { room: renewed } = await (await page.request.get(`/api/rooms/${room.id}`)).json();
 	expect(renewed.join_code).not.toBe(room.join_code);

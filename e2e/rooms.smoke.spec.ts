@@ -72,7 +72,7 @@ test("a guest joins a new room by link, sees live signals and is removed", async
 	await page.getByTestId("room-settings").click();
 	await page.getByRole("button", { name: "Remove Bo" }).click();
 	await page
-		.getByRole("dialog", { name: "Remove Bo" })
+		.getByRole("alertdialog", { name: "Remove Bo" })
 		.getByRole("button", { name: "Remove", exact: true })
 		.click();
 	await expect(phone.getByText("You are not in this room")).toBeVisible();

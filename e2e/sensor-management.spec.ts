@@ -57,7 +57,7 @@ test("samples are deleted after confirmation and can be restored", async ({ page
 	await page.getByTestId("stretch").selectOption("all");
 	await page.getByTestId("remove").click();
 	expect(await graveFindings(page)).toEqual([]);
-	await page.getByTestId("remove-really").click();
+	await page.getByTestId("confirm").click();
 	await expect.poll(stored).toBe(0);
 	await page.getByTestId("put-back").click();
 	await expect.poll(stored).toBe(100);
@@ -120,7 +120,7 @@ test("an offline sensor is deleted with its last samples and can be restored", a
 	await page.getByText("Delete samples").click();
 	await page.getByTestId("stretch").selectOption("all");
 	await page.getByTestId("remove").click();
-	await page.getByTestId("remove-really").click();
+	await page.getByTestId("confirm").click();
 	await expect(page.getByRole("heading", { name: "This sensor was deleted" })).toBeVisible();
 	expect(await graveFindings(page)).toEqual([]);
 	await page.getByTestId("restore").click();

@@ -47,7 +47,7 @@ test("a host's note names its room, and the sensor's owner deletes it", async ({
 	await owner.goto(path);
 	await expect(owner.getByTestId("event-list")).toBeVisible();
 	await owner.getByTestId("delete-note").click();
-	await expect(owner.getByRole("dialog")).toContainText("For the room");
+	await expect(owner.getByRole("alertdialog")).toContainText("For the room");
 	expect(await graveFindings(owner)).toEqual([]);
 	await owner.getByRole("button", { name: "Delete", exact: true }).click();
 	await expect(owner.getByTestId("event-list")).toBeHidden();
@@ -57,7 +57,7 @@ test("a host's note names its room, and the sensor's owner deletes it", async ({
 	await owner.getByTestId("sensor-care").click();
 	await owner.getByText("Delete all notes", { exact: true }).click();
 	await owner.getByTestId("remove-notes").click();
-	await owner.getByTestId("remove-notes-really").click();
+	await owner.getByTestId("confirm").click();
 	await expect(owner.getByText("All notes about this sensor were deleted.")).toBeVisible();
 	expect(await stored()).toEqual([]);
 });

@@ -95,8 +95,8 @@ test("a custom scenario is saved, survives a reload, runs and is deleted", async
 
 	await page.goto("/simulator?edit=cellar");
 	await page.getByTestId("scenario-delete").click();
-	await expect(page.getByRole("dialog")).toContainText("The running scenario will be stopped");
-	await page.getByTestId("scenario-delete-confirm").click();
+	await expect(page.getByRole("alertdialog")).toContainText("The running scenario is stopped");
+	await page.getByTestId("confirm").click();
 	await expect(page).toHaveURL(/\/simulator$/);
 	await expect(page.getByTestId("scenario-demo")).toBeVisible();
 	await expect(card).toHaveCount(0);

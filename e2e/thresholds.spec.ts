@@ -56,6 +56,7 @@ test("a threshold raises an alarm that can be shown in the chart and acknowledge
 	const card = page.getByRole("dialog").getByRole("region", { name: "Temperature of Oven" });
 	await expect(card).toContainText("above 100 °C or offline");
 	await card.getByRole("button", { name: "Delete" }).click();
+	await page.getByTestId("confirm").click();
 	await expect(card).toHaveCount(0);
 
 	await page.getByTestId("threshold-below").fill("0");
@@ -133,6 +134,7 @@ test("the Alarms page offers conditions by signal type, and edits, mutes and del
 	await door.getByRole("button", { name: "Unmute" }).click();
 	await expect(door).not.toContainText("Muted until");
 	await door.getByRole("button", { name: "Delete" }).click();
+	await page.getByTestId("confirm").click();
 	await expect(door).toHaveCount(0);
 
 	await page.setViewportSize({ width: 320, height: 700 });
@@ -286,6 +288,7 @@ test("Home lists an acknowledged alarm, and a suspended one stays so until its l
 
 	await page.goto("/messages");
 	await page.getByRole("button", { name: /Delete larder/ }).click();
+	await page.getByTestId("confirm").click();
 	await expect(page.getByTestId("conversion")).toContainText(
 		/× 10.*Convert the stored samples.*Convert the limits/s,
 	);

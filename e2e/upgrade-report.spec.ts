@@ -31,7 +31,7 @@ test("the dashboard lists what an upgrade has changed, until that is marked as d
 	await expect(change.getByRole("link").last()).toHaveAttribute("href", "/sensors/garage%2F249");
 
 	await change.getByRole("button", { name: "Mark as done" }).click();
-	await change.getByRole("button", { name: "Delete this list" }).click();
+	await page.getByTestId("confirm").click();
 	await expect(change).toBeHidden();
 	await page.reload();
 	await expect(card.getByRole("listitem")).toHaveText(["MQTT_PORT"]);

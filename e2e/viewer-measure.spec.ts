@@ -73,6 +73,7 @@ test("a note is added, edited, exported and deleted", async ({ page, platform })
 	expect(await exported.text()).toMatch(/T09:00:1[12].*,2\.\d+,noted,annotation,Sneeze/);
 	await page.getByTestId("edit-note").click();
 	await press(page, "Delete");
+	await page.getByTestId("confirm").click();
 	await expect(page.getByTestId("event-list")).toBeHidden();
 });
 

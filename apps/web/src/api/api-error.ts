@@ -61,6 +61,11 @@ export class ApiError extends Error {
 	/** Converts any thrown value to an ApiError, so that the UI handles a single error type. */
 	static from(thrown: unknown): ApiError {
 		if (thrown instanceof ApiError) return thrown;
+		// A failed import or a fault of the page has a message of the browser, in English.
+		if (thrown instanceof TypeError) {
+			const message = "Something went wrong. Check that this device is online, and reload the page.";
+			return new ApiError("unexpected", 0, message, {}, thrown);
+		}
 		const message =
 			thrown instanceof SensoctoError
 				? errorText(thrown.code, thrown.details, thrown.message)

@@ -9,7 +9,8 @@ const message = $derived(error instanceof Error ? error.message : String(error))
 
 <PageHeader title="Something went wrong" />
 <EmptyState title="This page stopped with an error">
-	<span role="alert">{message}</span>
+	<span role="alert">Try again, or reload the page. If the error returns, report these details:</span>
+	<samp class="mt-2 block text-xs wrap-anywhere" lang="en">{message}</samp>
 	{#snippet actions()}
 		{#if reset}
 			<button type="button" class="btn btn-primary" onclick={reset}>Try again</button>

@@ -1,9 +1,12 @@
 <script lang="ts">
 import Star from "@lucide/svelte/icons/star";
+import { Attempt } from "../api/attempt.svelte.ts";
 import { favorites } from "../stores/account/favorites.svelte.ts";
+import Problem from "../ui/problem.svelte";
 
 const { sensorId, name }: { sensorId: string; name: string } = $props();
 
+const attempt = new Attempt();
 const isStarred = $derived(favorites.has(sensorId));
 $effect(() => void favorites.load());
 </script>
@@ -16,10 +19,11 @@ $effect(() => void favorites.load());
 		aria-label="Favourite: {name}"
 		title={isStarred ? "One of your favourites" : "Add to your favourites"}
 		data-testid="star"
-		onclick={() => favorites.toggle(sensorId)}
+		onclick={() => attempt.run(() => favorites.toggle(sensorId))}
 	>
 		<Star size={16} fill={isStarred ? "currentColor" : "none"} aria-hidden="true" />
 	</button>
+	<Problem message={attempt.problem} class="text-xs" />
 {/if}
 
 <style>

@@ -5,7 +5,11 @@
  * while a dialog is open only its content can be selected.
  */
 export async function copyText(text: string, button: HTMLElement): Promise<void> {
-	if ("clipboard" in navigator) return navigator.clipboard.writeText(text);
+	try {
+		return await navigator.clipboard.writeText(text);
+	} catch {
+		// The clipboard API is missing or denied.
+	}
 	const field = document.createElement("textarea");
 	field.value = text;
 	button.after(field);

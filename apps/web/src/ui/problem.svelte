@@ -15,7 +15,7 @@ const [before, path, ...rest] = $derived(message?.split(HELP_PATH) ?? []);
 
 <!-- The colour is important because cards and dialogs set the colour of their paragraphs. -->
 {#if message}
-	<p class={["scroll-my-24 text-crit!", classes]} role="alert">
+	<p class={["scroll-my-24", "text-crit!", classes]} role="alert">
 		{#if path}
 			{before}<a class="underline" href={path} target="_blank">{path}</a>{rest.join("")}
 		{:else}

@@ -1,6 +1,6 @@
 <script lang="ts">
 import type { Snippet } from "svelte";
-import { ApiError } from "../../api/api-error.ts";
+import { Attempt } from "../../api/attempt.svelte.ts";
 import Problem from "../../ui/problem.svelte";
 
 interface Props {
@@ -20,31 +20,17 @@ interface Props {
 
 const { title, action, send, isLoading = false, children, foot, after }: Props = $props();
 
-let busy = $state(false);
-let problem = $state("");
-
-async function submit(event: SubmitEvent): Promise<void> {
-	event.preventDefault();
-	busy = true;
-	problem = "";
-	try {
-		await send();
-	} catch (error) {
-		problem = ApiError.from(error).message;
-	} finally {
-		busy = false;
-	}
-}
+const attempt = new Attempt();
 </script>
 
 <svelte:head><title>{title} · Sensocto</title></svelte:head>
 
 <div class="gate">
-	<form class="card-surface" onsubmit={submit}>
+	<form class="card-surface" onsubmit={() => attempt.run(send)}>
 		<h1 class="wrap-anywhere">{title}</h1>
 		{@render children?.()}
-		<Problem message={problem} />
-		<button type="submit" class="btn btn-primary" disabled={busy || isLoading} data-testid="send">
+		<Problem message={attempt.problem} />
+		<button type="submit" class="btn btn-primary" disabled={isLoading} data-testid="send">
 			{action}
 		</button>
 		{@render foot?.()}

@@ -18,8 +18,7 @@ async function close(): Promise<void> {
 	opener?.focus();
 }
 
-function save(event: SubmitEvent): Promise<void> {
-	event.preventDefault();
+function save(): Promise<void> {
 	return attempt.run(async () => {
 		await accountApi.renameGuest(name!);
 		await person.refresh();
@@ -36,6 +35,7 @@ function save(event: SubmitEvent): Promise<void> {
 				class="input w-full"
 				required
 				maxlength="50"
+				name="name"
 				autocomplete="name"
 				bind:value={name}
 				{@attach (input) => input.focus()}

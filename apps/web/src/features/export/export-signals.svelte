@@ -59,7 +59,6 @@ const only = $derived(sensors.length === 1 ? sensors[0] : undefined);
 const what = $derived(only?.sensor_name ?? counted(sensors.length, "sensor"));
 const sensorIds = $derived(sensors.map(({ sensor_id }) => sensor_id));
 const attempt = new Attempt();
-let isBusy = $state(false);
 let keepsDetails = $state(false);
 let format = $state<ExportFormat>("csv");
 /** The RR format contains exactly one signal of beat intervals. */
@@ -115,24 +114,20 @@ async function save(close: () => void): Promise<void> {
 	query.set("empty", "reject");
 	if (format === "bids" && keepsDetails) query.set("details", "keep");
 	if (recording !== undefined && chosenPeriod === "shown") query.set("recording", recording.id);
-	isBusy = true;
-	await attempt.run(async () => {
-		// In a session, BIDS puts the sensors of one person together.
-		if (format === "bids" && recording?.room_id) {
-			const { participants } = await sessionApi.get(recording.id);
-			const people = sensors.map(
-				({ sensor_id: id }) => participants.find((each) => each.sensors.includes(id)) ?? id,
-			);
-			const distinct = [...new Set(people)];
-			query.set(
-				"participants",
-				people.map((each) => String(distinct.indexOf(each) + 1).padStart(2, "0")).join(","),
-			);
-		}
-		await saveDownload(withAdminAccess(`/api/export?${query}`));
-		close();
-	});
-	isBusy = false;
+	// In a session, BIDS puts the sensors of one person together.
+	if (format === "bids" && recording?.room_id) {
+		const { participants } = await sessionApi.get(recording.id);
+		const people = sensors.map(
+			({ sensor_id: id }) => participants.find((each) => each.sensors.includes(id)) ?? id,
+		);
+		const distinct = [...new Set(people)];
+		query.set(
+			"participants",
+			people.map((each) => String(distinct.indexOf(each) + 1).padStart(2, "0")).join(","),
+		);
+	}
+	await saveDownload(withAdminAccess(`/api/export?${query}`));
+	close();
 }
 </script>
 
@@ -144,12 +139,7 @@ async function save(close: () => void): Promise<void> {
 	buttonClass={isSelection ? "btn panel-button" : undefined}
 >
 	{#snippet children(close)}
-		<form
-			onsubmit={(event) => {
-				event.preventDefault();
-				void save(close);
-			}}
-		>
+		<form onsubmit={() => attempt.run(() => save(close))}>
 			<h2>Export {what}</h2>
 			<label class="field">
 				Format
@@ -267,8 +257,8 @@ async function save(close: () => void): Promise<void> {
 			<p>Exports use the stored units, regardless of your display settings.</p>
 			<Problem message={attempt.problem} />
 			<div class="flex flex-wrap gap-2.5">
-				<button type="submit" class="btn btn-primary" data-testid="export-save" disabled={isBusy}>
-					{isBusy ? "Preparing …" : "Save"}
+				<button type="submit" class="btn btn-primary" data-testid="export-save">
+					{attempt.isBusy ? "Preparing …" : "Save"}
 				</button>
 				<button type="button" class="btn" onclick={close}>Cancel</button>
 			</div>

@@ -25,7 +25,6 @@ const PROPOSAL: PracticePlan = { rhythm: FIXED_RHYTHM, minutes: 10, days_per_wee
 const attempt = new Attempt();
 let chosenId = $state<string>();
 let edited = $state.raw<PracticePlan>();
-let isSaving = $state(false);
 
 const roomId = $derived(chosenId ?? rooms[0]!.id);
 const personId = $derived(person?.id ?? null);
@@ -39,53 +38,53 @@ function chooseRoom(id: string): void {
 }
 
 async function save(next: PracticePlan | null): Promise<void> {
-	isSaving = true;
-	await attempt.run(async () => {
-		await planApi.setAsHost(roomId, personId, next);
-		saved();
-		close();
-	});
-	isSaving = false;
+	await planApi.setAsHost(roomId, personId, next);
+	saved();
+	close();
 }
+
+const remove = () =>
+	attempt.run(() => save(null), {
+		question: {
+			title: "Remove this plan?",
+			loss: "Its rhythm, length and weekly goal are deleted. Practice that is already done is kept.",
+			action: "Remove",
+		},
+	});
 </script>
 
-{#if rooms.length > 1}
-	<label class="field text-sm text-soft">
-		<span>Room</span>
-		<select class="select text-strong" bind:value={() => roomId, chooseRoom}>
-			{#each rooms as { id, name } (id)}
-				<option value={id}>{name}</option>
-			{/each}
-		</select>
-	</label>
-{/if}
-{#if stored.value === undefined}
-	<Loading problem={stored.error ? ApiError.from(stored.error).message : undefined} />
-{:else}
-	<p>
-		{person
-			? "This plan for practice at home replaces the room's. Only this person and the hosts see it."
-			: "This plan for practice at home applies to every participant who has no personal plan."}
-	</p>
-	<PlanFields
-		{plan}
-		change={(next) => (edited = next)}
-		resonanceLabel="Use their resonance rate"
-		fixedRhythm={FIXED_RHYTHM}
-	/>
-{/if}
-<Problem message={attempt.problem} />
-<div class="cluster gap-2">
-	<button
-		type="button"
-		class="btn btn-primary flex-1"
-		disabled={isSaving || stored.value === undefined}
-		onclick={() => save(plan)}
-	>
-		Save
-	</button>
-	{#if planOf(personId)}
-		<button type="button" class="btn" disabled={isSaving} onclick={() => save(null)}>Remove</button>
+<form onsubmit={() => attempt.run(() => save(plan))}>
+	{#if rooms.length > 1}
+		<label class="field text-sm text-soft">
+			<span>Room</span>
+			<select class="select text-strong" bind:value={() => roomId, chooseRoom}>
+				{#each rooms as { id, name } (id)}
+					<option value={id}>{name}</option>
+				{/each}
+			</select>
+		</label>
 	{/if}
-	<button type="button" class="btn" onclick={close}>Cancel</button>
-</div>
+	{#if stored.value === undefined}
+		<Loading problem={stored.error ? ApiError.from(stored.error).message : undefined} />
+	{:else}
+		<p>
+			{person
+				? "This plan for practice at home replaces the room's. Only this person and the hosts see it."
+				: "This plan for practice at home applies to every participant who has no personal plan."}
+		</p>
+		<PlanFields
+			{plan}
+			change={(next) => (edited = next)}
+			resonanceLabel="Use their resonance rate"
+			fixedRhythm={FIXED_RHYTHM}
+		/>
+	{/if}
+	<Problem message={attempt.problem} />
+	<div class="cluster gap-2">
+		<button type="submit" class="btn btn-primary flex-1" disabled={stored.value === undefined}>Save</button>
+		{#if planOf(personId)}
+			<button type="button" class="btn" onclick={remove}>Remove</button>
+		{/if}
+		<button type="button" class="btn" onclick={close}>Cancel</button>
+	</div>
+</form>

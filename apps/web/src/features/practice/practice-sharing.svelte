@@ -21,13 +21,12 @@ let isShared = $derived(room.shares_practice === true);
 let hasJustShared = $state(false);
 const label = $derived(`Share my practice with the hosts of ${room.name}`);
 
-async function save(): Promise<void> {
-	const wanted = isShared;
-	await attempt.run(() => practiceApi.share(room.id, wanted));
-	if (attempt.problem !== "") isShared = !wanted;
-	else hasJustShared = wanted;
-	await myRooms.refresh(person.me!.id);
-}
+const save = (wanted: boolean): Promise<void> =>
+	attempt.run(async () => {
+		await practiceApi.share(room.id, wanted);
+		isShared = hasJustShared = wanted;
+		await myRooms.refresh(person.me!.id);
+	});
 </script>
 
 <label class="hstack touch-target gap-2.5 py-1 text-sm text-soft">
@@ -38,8 +37,8 @@ async function save(): Promise<void> {
 		aria-describedby={isShared ? undefined : hintId}
 		aria-checked={isShared}
 		class="toggle toggle-sm toggle-primary flex-none"
-		bind:checked={isShared}
-		onchange={save}
+		checked={isShared}
+		onchange={({ currentTarget }) => save(currentTarget.checked)}
 	>
 	<span class="min-w-0 wrap-anywhere">
 		<span>{isBrief ? "Share my practice with the hosts" : label}</span>

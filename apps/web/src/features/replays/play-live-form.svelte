@@ -32,7 +32,6 @@ let room = $state("");
 let speed = $state(1);
 let isLoop = $state(false);
 let isOnlyShown = $state(false);
-let isBusy = $state(false);
 
 const named = new NamedSensors(() => sensors);
 /** The user's sensors that others can see only in rooms. */
@@ -68,35 +67,25 @@ $effect(() => {
 
 async function play(): Promise<void> {
 	const range = isOnlyShown ? shown?.() : span;
-	isBusy = true;
-	await attempt.run(async () => {
-		if (addsToRoom)
-			for (const { sensor_id } of addable) await roomApi.bring(room, sensor_id, undefined, "all");
-		await activeReplays.change(() =>
-			replayApi.play({
-				name: name.slice(0, 200),
-				sensors: [...sensors],
-				speed,
-				loop: isLoop,
-				...(room !== "" && { room_id: room }),
-				...(range && {
-					from: new Date(range.fromMs).toISOString(),
-					to: new Date(range.toMs).toISOString(),
-				}),
+	if (addsToRoom) for (const { sensor_id } of addable) await roomApi.bring(room, sensor_id, undefined, "all");
+	await activeReplays.change(() =>
+		replayApi.play({
+			name: name.slice(0, 200),
+			sensors: [...sensors],
+			speed,
+			loop: isLoop,
+			...(room !== "" && { room_id: room }),
+			...(range && {
+				from: new Date(range.fromMs).toISOString(),
+				to: new Date(range.toMs).toISOString(),
 			}),
-		);
-		close();
-	});
-	isBusy = false;
+		}),
+	);
+	close();
 }
 </script>
 
-<form
-	onsubmit={(event) => {
-		event.preventDefault();
-		void play();
-	}}
->
+<form onsubmit={() => attempt.run(play)}>
 	<h2 class="text-xl wrap-anywhere">Play {name} as live sensors</h2>
 	<p>
 		Everyone who can see the original sensors sees their data as if it were live, labelled as replayed. The
@@ -148,8 +137,8 @@ async function play(): Promise<void> {
 	</label>
 	<Problem message={attempt.problem} />
 	<div class="actions flex flex-wrap gap-2.5">
-		<button type="submit" class="btn btn-primary" data-testid="play-live-start" disabled={isBusy}>
-			{isBusy ? "Starting …" : "Play"}
+		<button type="submit" class="btn btn-primary" data-testid="play-live-start">
+			{attempt.isBusy ? "Starting …" : "Play"}
 		</button>
 		<button type="button" class="btn" onclick={close}>Cancel</button>
 	</div>

@@ -2,6 +2,7 @@
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { roomApi } from "../../api/room-api.ts";
 import { type SimulatorScenario, simulatorApi } from "../../api/simulator-api.ts";
+import { word } from "../../text/word.ts";
 import Problem from "../../ui/problem.svelte";
 
 const { roomId }: { roomId: string } = $props();
@@ -11,7 +12,6 @@ const MAX_SENSORS = 50;
 
 const attempt = new Attempt();
 let scenarios = $state.raw<readonly SimulatorScenario[]>([]);
-let isBusy = $state(false);
 
 const read = () =>
 	attempt.load(async () => {
@@ -20,27 +20,20 @@ const read = () =>
 	});
 
 const turn = (what: "simulate" | "endSimulation", scenario: string) =>
-	attempt.run(async () => {
-		isBusy = true;
-		try {
-			await roomApi[what](roomId, scenario);
-		} finally {
-			isBusy = false;
-		}
-	});
+	attempt.run(() => roomApi[what](roomId, scenario));
 </script>
 
 <details ontoggle={(event) => event.currentTarget.open && read()}>
 	<summary>Try it with simulated people</summary>
 	<ul>
-		{#each scenarios as { name, title, sensors } (name)}
+		{#each scenarios as { name, sensors, source, title: english } (name)}
+			{@const title = source === "custom" ? english : word(english)}
 			<li class="hstack gap-1.5 min-h-12">
 				<span class="flex-1 min-w-0">{title}<small class="block text-muted">{sensors} sensors</small></span>
 				<button
 					type="button"
 					class="btn btn-sm"
 					aria-label="Add {title}"
-					disabled={isBusy}
 					data-testid="simulate-{name}"
 					onclick={() => turn("simulate", name)}
 				>
@@ -50,7 +43,6 @@ const turn = (what: "simulate" | "endSimulation", scenario: string) =>
 					type="button"
 					class="btn btn-sm btn-ghost"
 					aria-label="Remove {title}"
-					disabled={isBusy}
 					onclick={() => turn("endSimulation", name)}
 				>
 					Remove

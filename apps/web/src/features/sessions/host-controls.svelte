@@ -19,14 +19,14 @@ const { guided, controls, endsOnLeave, nameOf }: Props = $props();
 const attempt = controlAttempt();
 const next = $derived(guided.plan[guided.phases.length]);
 const isPaused = $derived(guided.paused_at !== null);
-/** The phase during which the host asked to end the session. Ending it early needs a second tap. */
-let endingAt = $state<number>();
-const isEnding = $derived(endingAt === guided.phases.length);
-
-function end(): void {
-	if (isEnding) void attempt.run(() => controls.end(guided));
-	else endingAt = guided.phases.length;
-}
+const end = () =>
+	attempt.run(() => controls.end(guided), {
+		question: {
+			title: "End the session?",
+			loss: "It ends for everyone, and cannot be continued. The results so far are kept.",
+			action: "End session",
+		},
+	});
 </script>
 
 <div class="hstack max-w-full gap-2">
@@ -48,15 +48,7 @@ function end(): void {
 		</button>
 	{/if}
 	{#if !endsOnLeave}
-		<button
-			type="button"
-			class="btn btn-sm"
-			class:btn-primary={isEnding}
-			onclick={end}
-			onblur={() => (endingAt = undefined)}
-		>
-			{isEnding ? "End now?" : "End session"}
-		</button>
+		<button type="button" class="btn btn-sm" onclick={end}>End session</button>
 	{/if}
 </div>
 {#if guided.pauses.length > 0}

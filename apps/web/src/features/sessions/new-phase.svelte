@@ -12,7 +12,6 @@ const { guided }: { guided: RunningSession } = $props();
 const adding = controlAttempt();
 
 function add(event: SubmitEvent & { currentTarget: HTMLFormElement }, close: () => void): Promise<void> {
-	event.preventDefault();
 	const form = new FormData(event.currentTarget);
 	const phase = { name: String(form.get("name")), duration_s: null, paced: form.has("paced") };
 	return adding.run(() => sessionApi.advance(guided, phase).then(close));

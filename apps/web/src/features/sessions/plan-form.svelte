@@ -44,8 +44,7 @@ const attempt = new Attempt();
 let name = $state(untrack(() => `${room.name}, ${dateText(session.serverNow())}`));
 let rows = $state(untrack(() => rowsOf(templates[0]!.plan)));
 
-function start(event: SubmitEvent): Promise<void> {
-	event.preventDefault();
+function start(): Promise<void> {
 	audio.unlock();
 	viewClock.goLive();
 	const plan = rows.map(({ minutes, rhythm, ...phase }) => ({
@@ -58,7 +57,9 @@ function start(event: SubmitEvent): Promise<void> {
 </script>
 
 <form onsubmit={start}>
-	<label class="field">Session name <input class="input" required maxlength="200" bind:value={name}></label>
+	<label class="field"
+		>Session name <input class="input" required name="name" maxlength="200" bind:value={name}></label
+	>
 	<label class="field">
 		Template
 		<select

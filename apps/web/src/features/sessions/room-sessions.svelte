@@ -48,7 +48,14 @@ $effect(() => {
 	void attempt.load(read);
 });
 
-const remove = (each: GuidedSession) => attempt.run(() => sessionApi.remove(each).then(read));
+const remove = (each: GuidedSession) =>
+	attempt.run(() => sessionApi.remove(each).then(read), {
+		question: {
+			title: `Delete “${each.name}”?`,
+			loss: "Everyone loses this session's report, and it no longer counts for their progress. The samples are kept.",
+			action: "Delete for everyone",
+		},
+	});
 </script>
 
 {#if sessions === undefined}

@@ -16,13 +16,6 @@ interface Props {
 }
 
 const { sessions, remove, roomNameOf }: Props = $props();
-
-let confirmingId = $state<string>();
-
-function confirm(session: GuidedSession): void {
-	if (confirmingId === session.id) remove?.(session);
-	confirmingId = session.id;
-}
 </script>
 
 <ul>
@@ -40,20 +33,13 @@ function confirm(session: GuidedSession): void {
 				</small>
 			</a>
 			{#if remove && to !== null}
-				<!-- One button for both steps keeps the keyboard focus. -->
 				<button
 					type="button"
-					class="btn btn-sm"
-					class:btn-ghost={confirmingId !== id}
-					aria-label={confirmingId === id ? undefined : `Delete ${session.name} (samples are kept)`}
-					onclick={() => confirm(session)}
-					onblur={() => (confirmingId = undefined)}
+					class="btn btn-sm btn-ghost"
+					aria-label="Delete {session.name} (samples are kept)"
+					onclick={() => remove(session)}
 				>
-					{#if confirmingId === id}
-						Delete for everyone
-					{:else}
-						<Trash2 size={15} aria-hidden="true" />
-					{/if}
+					<Trash2 size={15} aria-hidden="true" />
 				</button>
 			{/if}
 		</li>

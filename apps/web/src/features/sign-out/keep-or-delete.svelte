@@ -6,11 +6,12 @@ import { person } from "../../stores/account/me.svelte.ts";
 import { pulse } from "../../stores/pulse.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
 import { timeText } from "../../text/date-text.ts";
+import { word } from "../../text/word.ts";
 import Problem from "../../ui/problem.svelte";
 import RememberTerms from "../account/remember-terms.svelte";
 import { signInOptions } from "../account/sign-in-options.svelte.ts";
 import { signOutWith } from "./sign-out-with.ts";
-import UnsentWarning from "./unsent-warning.svelte";
+import { unsentText } from "./unsent-text.ts";
 
 /** Asks a guest who is not remembered what should become of their results. It renders nothing for anyone else. */
 const { class: className = "" }: { class?: string } = $props();
@@ -20,7 +21,6 @@ const IDLE_MS = 2 * HOUR_MS;
 
 const attempt = new Attempt();
 let isKept = $state(false);
-let isDeleting = $state(false);
 const expiry = $derived(pulse.poll(() => timeText(session.serverNow() + IDLE_MS)));
 
 const keep = () =>
@@ -30,12 +30,14 @@ const keep = () =>
 		await person.refresh();
 	});
 
-const erase = () => attempt.run(() => signOutWith(accountApi.forgetGuest));
-
-function confirm(): void {
-	if (isDeleting) void erase();
-	isDeleting = true;
-}
+const erase = () =>
+	attempt.run(() => signOutWith(accountApi.forgetGuest), {
+		question: {
+			title: "Delete your data?",
+			loss: `${word("This deletes your signals and results, also from your host's reports, and signs you out. It cannot be undone.")} ${unsentText()}`,
+			action: "Delete my data and sign out",
+		},
+	});
 </script>
 
 {#if isKept}
@@ -45,28 +47,15 @@ function confirm(): void {
 	</div>
 {:else if person.me?.is_guest && !person.me.is_remembered}
 	<div class="vstack gap-2 {className}" data-testid="keep-or-delete">
-		{#if isDeleting}
-			<p class="text-sm" role="alert">
-				This deletes your signals and results, also from your host's reports, and signs you out. It cannot be
-				undone.
-			</p>
-			<UnsentWarning />
-		{:else}
-			<p class="text-sm text-soft">
-				Your guest access expires two hours after you leave: at {expiry} if you leave now. After that, you can
-				no longer see or delete your results.
-			</p>
-		{/if}
+		<p class="text-sm text-soft">
+			Your guest access expires two hours after you leave: at {expiry} if you leave now. After that, you can
+			no longer see or delete your results.
+		</p>
 		<div class="cluster gap-2">
-			{#if isDeleting}
-				<button type="button" class="btn phone:flex-1" onclick={() => (isDeleting = false)}>Cancel</button>
-			{:else if signInOptions.current.can_remember}
+			{#if signInOptions.current.can_remember}
 				<button type="button" class="btn btn-primary phone:flex-1" onclick={keep}>Keep my results</button>
 			{/if}
-			<!-- One button for both steps keeps the keyboard focus. -->
-			<button type="button" class="btn phone:flex-1" class:btn-error={isDeleting} onclick={confirm}>
-				{isDeleting ? "Delete my data and sign out" : "Delete my data"}
-			</button>
+			<button type="button" class="btn phone:flex-1" onclick={erase}>Delete my data</button>
 		</div>
 		<Problem message={attempt.problem} />
 	</div>

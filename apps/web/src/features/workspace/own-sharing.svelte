@@ -3,6 +3,7 @@ import { accountApi } from "../../api/account-api.ts";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { roomApi } from "../../api/room-api.ts";
 import { sharingNow } from "../../stores/sharing-now.svelte.ts";
+import type { Question } from "../../ui/action/ask.ts";
 import Problem from "../../ui/problem.svelte";
 import AdminAccessNote from "../privacy/admin-access-note.svelte";
 import WithdrawData from "../privacy/withdraw-data.svelte";
@@ -27,12 +28,16 @@ $effect(() => {
 function stop(
 	request: (roomId: string) => Promise<unknown>,
 	result: "paused" | "withdrawn",
+	question?: Question,
 ): Promise<unknown> {
-	if (sharingNow.roomId === roomId) sharingNow.stop?.();
-	return attempt.run(async () => {
-		await request(roomId);
-		sharing = result;
-	});
+	return attempt.run(
+		async () => {
+			if (sharingNow.roomId === roomId) sharingNow.stop?.();
+			await request(roomId);
+			sharing = result;
+		},
+		{ question },
+	);
 }
 </script>
 
@@ -44,7 +49,7 @@ function stop(
 	{:else}
 		<button type="button" class="btn" onclick={() => stop(roomApi.pauseMine, "paused")}>Pause sharing</button>
 	{/if}
-	<WithdrawData withdraw={() => stop(roomApi.withdrawMine, "withdrawn")} />
+	<WithdrawData withdraw={(question) => stop(roomApi.withdrawMine, "withdrawn", question)} />
 	<AdminAccessNote />
 {/if}
 <Problem message={attempt.problem} />

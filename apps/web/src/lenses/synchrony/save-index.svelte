@@ -1,6 +1,7 @@
 <script lang="ts">
 import Download from "@lucide/svelte/icons/download";
 import { DAY_MS, type SynchronyKind, typeOfAttribute } from "@sensocto/protocol";
+import { Attempt } from "../../api/attempt.svelte.ts";
 import { downloadCsv } from "../../charts/csv/download-csv.ts";
 import { session } from "../../stores/session.svelte.ts";
 import { indexSeries } from "./stored-index.svelte.ts";
@@ -18,10 +19,9 @@ const { kind, roomId, title }: Props = $props();
 /** Duration of the export: long enough for an evening, and short enough for the file to open quickly. */
 
 let message = $state("");
-let isSaving = $state(false);
+const attempt = new Attempt();
 
 async function save(): Promise<void> {
-	isSaving = true;
 	message = "Loading the index …";
 	const { attributeId: id, sensorId } = indexSeries(kind, roomId);
 	const now = session.serverNow();
@@ -32,7 +32,6 @@ async function save(): Promise<void> {
 		now - DAY_MS,
 		now,
 	);
-	isSaving = false;
 }
 </script>
 
@@ -40,9 +39,8 @@ async function save(): Promise<void> {
 	<button
 		type="button"
 		class="btn btn-ghost btn-sm text-link font-normal"
-		disabled={isSaving}
 		data-testid="sync-csv"
-		onclick={save}
+		onclick={() => attempt.run(save)}
 	>
 		<Download size={16} aria-hidden="true" />CSV of the last 24 hours
 	</button>

@@ -1,5 +1,6 @@
 <script lang="ts">
 import { adminApi } from "../../api/admin-api.ts";
+import { Attempt } from "../../api/attempt.svelte.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import EmptyState from "../../ui/empty-state.svelte";
@@ -30,6 +31,9 @@ const sub = $derived(
 	overview === undefined ? "" : `${overview.sensors.online} of ${overview.sensors.known} sensors online`,
 );
 
+const attempt = new Attempt();
+const change = (work: () => Promise<unknown>) => attempt.run(() => work().then(() => board.refresh()));
+
 async function crash(workerId: string): Promise<void> {
 	await adminApi.crashWorker(workerId, board.node);
 	await board.refresh();
@@ -58,9 +62,7 @@ function showLinkedCard(): void {
 		<Loading class="page">Loading server status …</Loading>
 	{/if}
 {:else}
-	{#if board.error}
-		<Problem class="px-5.5 pt-2" message={board.error.message} />
-	{/if}
+	<Problem class="px-5.5 pt-2" message={attempt.problem || board.error?.message} />
 	<div class="page cards" {@attach showLinkedCard}>
 		<UpgradeCard />
 		{#if board.nodes.length > 0}
@@ -76,7 +78,7 @@ function showLinkedCard(): void {
 					load={overview.load}
 					setPoint={overview.budget?.set_point ?? null}
 					course={board.course}
-					oninject={(label) => board.act((api) => api.setLoad(label, board.node))}
+					oninject={(label) => change(() => adminApi.setLoad(label, board.node))}
 				/>
 			{/if}
 			{#if overview.budget}
@@ -99,7 +101,7 @@ function showLinkedCard(): void {
 			<AttentionCard {overview} />
 			<ModulesCard
 				modules={overview.modules}
-				onmode={(module, mode) => board.act((api) => api.setMode(module, mode))}
+				onmode={(module, mode) => change(() => adminApi.setMode(module, mode))}
 			/>
 			<BackupsCard />
 			<JobsCard jobs={overview.jobs} now={overview.at} />

@@ -35,7 +35,13 @@ const sizeText = (bytes: number): string => `${roundedText(bytes / 1e6, bytes < 
 				{status.running ? "Backing up …" : "Back up now"}
 			</button>
 		</header>
-		<Problem message={attempt.problem || (status.folder_error ?? status.error ?? "")} />
+		<Problem message={attempt.problem} />
+		{#if status.folder_error ?? status.error}
+			<p class="text-crit wrap-anywhere" role="alert">
+				<span>{status.folder_error ? "The backup folder cannot be used." : "The last backup failed."}</span>
+				<samp class="block text-xs" lang="en">{status.folder_error ?? status.error}</samp>
+			</p>
+		{/if}
 		{#if status.backups.length === 0}
 			{#if status.folder_error === null}
 				<p class="text-soft">No backups yet.</p>

@@ -91,16 +91,6 @@ export class DashboardState {
 		}
 	}
 
-	/** Runs an action, then refreshes. A failure is reported through `error`. */
-	async act(change: (api: AdminApi) => Promise<void>): Promise<void> {
-		try {
-			await change(this.#api);
-			await this.refresh();
-		} catch (thrown) {
-			this.#error = ApiError.from(thrown);
-		}
-	}
-
 	#select(node: string | undefined): void {
 		if (node === this.#node) return;
 		this.#node = node;

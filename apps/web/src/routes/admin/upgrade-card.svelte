@@ -10,8 +10,6 @@ import Problem from "../../ui/problem.svelte";
 
 const attempt = new Attempt();
 let changes = $state<ReportedChange[]>([]);
-/** The change whose removal awaits confirmation. */
-let confirming = $state<string>();
 $effect(() => {
 	// The page reports a server that does not respond.
 	adminApi.upgradeReport().then(
@@ -28,13 +26,19 @@ const showMore = ({ entries, kind }: ReportedChange): Promise<void> =>
 	});
 
 const markDone = ({ kind }: ReportedChange): Promise<void> =>
-	attempt.run(async () => {
-		const isConfirmed = confirming === kind;
-		confirming = kind;
-		if (!isConfirmed) return;
-		await adminApi.markUpgradeDone(kind);
-		changes = changes.filter((each) => each.kind !== kind);
-	});
+	attempt.run(
+		async () => {
+			await adminApi.markUpgradeDone(kind);
+			changes = changes.filter((each) => each.kind !== kind);
+		},
+		{
+			question: {
+				title: "Mark this change as done?",
+				loss: "Its list of affected items is permanently deleted.",
+				action: "Delete this list",
+			},
+		},
+	);
 </script>
 
 {#if changes.length > 0}
@@ -45,7 +49,6 @@ const markDone = ({ kind }: ReportedChange): Promise<void> =>
 		<Problem message={attempt.problem} />
 		{#each changes as change (change.kind)}
 			{@const [summary, step] = change.phrases.map((each) => phraseText(each, word))}
-			{@const isConfirming = confirming === change.kind}
 			<article class="vstack gap-2 border-t border-line pt-2.5" aria-label={summary}>
 				<p class="font-semibold">{summary}</p>
 				<p>{step}</p>
@@ -75,18 +78,7 @@ const markDone = ({ kind }: ReportedChange): Promise<void> =>
 						<span class="note">{change.entries.length} of {change.count}</span>
 						<button type="button" class="btn btn-sm" onclick={() => showMore(change)}>Show more</button>
 					{/if}
-					<!-- One button for both steps keeps the keyboard focus. -->
-					<button
-						type="button"
-						class="btn btn-sm"
-						class:btn-error={isConfirming}
-						onclick={() => markDone(change)}
-					>
-						{isConfirming ? "Delete this list" : "Mark as done"}
-					</button>
-					{#if isConfirming}
-						<button type="button" class="btn btn-sm" onclick={() => (confirming = undefined)}>Cancel</button>
-					{/if}
+					<button type="button" class="btn btn-sm" onclick={() => markDone(change)}>Mark as done</button>
 				</div>
 			</article>
 		{/each}

@@ -15,7 +15,6 @@ interface Props {
 const { supervisor, worker, crash }: Props = $props();
 
 const attempt = new Attempt();
-let isConfirming = $state(false);
 let showsSignal = $state(false);
 
 const alsoRestarted = $derived.by(() => {
@@ -25,14 +24,15 @@ const alsoRestarted = $derived.by(() => {
 	return group.filter((child) => child !== worker).map(({ id }) => id);
 });
 
-function toggleConfirmation(): void {
-	isConfirming = !isConfirming;
+function askToCrash(): Promise<void> {
 	showsSignal = true;
-}
-
-function confirm(): Promise<void> {
-	isConfirming = false;
-	return attempt.run(() => crash(worker.id));
+	return attempt.run(() => crash(worker.id), {
+		question: {
+			title: `Crash ${worker.id}?`,
+			loss: "The crash is real, and the audit log records it.",
+			action: "Crash it now",
+		},
+	});
 }
 </script>
 
@@ -50,15 +50,7 @@ function confirm(): Promise<void> {
 		<p>If it crashes, these restart with it: {alsoRestarted.join(", ")}</p>
 	{/if}
 	{#if worker.can_crash}
-		<div class="cluster gap-2">
-			<button type="button" class="btn" onclick={toggleConfirmation}>
-				{isConfirming ? "Cancel" : "Crash this worker…"}
-			</button>
-			{#if isConfirming}
-				<button type="button" class="btn btn-primary" onclick={confirm}>Crash it now</button>
-				<p class="note">The crash is real, and the audit log records it.</p>
-			{/if}
-		</div>
+		<button type="button" class="btn justify-self-start" onclick={askToCrash}>Crash this worker…</button>
 	{:else}
 		<p class="note">You can crash only the workers in bold, whose restart is tested to lose no data.</p>
 	{/if}

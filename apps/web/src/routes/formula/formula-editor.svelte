@@ -1,5 +1,6 @@
 <script lang="ts">
 import Plus from "@lucide/svelte/icons/plus";
+import { LIMITS } from "@sensocto/protocol";
 import { tick, untrack } from "svelte";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { formulaApi, type SavedFormula } from "../../api/formula-api.ts";
@@ -26,7 +27,6 @@ const draft = untrack(() => (saved ? FormulaDraft.ofSaved(saved) : FormulaDraft.
 const attempt = new Attempt();
 let field = $state<ExpressionField>();
 let inputList = $state<HTMLElement>();
-let isSaving = $state(false);
 
 const { verdict } = $derived(draft);
 const error = $derived(verdict.kind === "invalid" ? verdict.error : undefined);
@@ -49,16 +49,11 @@ function insert(choice: InputChoice, close: () => void): void {
 	field?.insert(draft.nameOf(choice));
 }
 
-async function save(event: SubmitEvent): Promise<void> {
-	event.preventDefault();
+async function save(): Promise<void> {
 	if (verdict.kind !== "valid") return field?.select(span);
 	const body = { ...verdict.definition, name: draft.name.trim(), unit: draft.unit.trim() || null };
-	isSaving = true;
-	await attempt.run(async () => {
-		const formula = await (saved ? formulaApi.change(saved.id, body) : formulaApi.create(body));
-		router.navigate(sensorHref(formula.sensor_id), { replace: true });
-	});
-	isSaving = false;
+	const formula = await (saved ? formulaApi.change(saved.id, body) : formulaApi.create(body));
+	router.navigate(sensorHref(formula.sensor_id), { replace: true });
 }
 </script>
 
@@ -133,14 +128,27 @@ async function save(event: SubmitEvent): Promise<void> {
 				</ul>
 			</section>
 		{/if}
-		<form class="grid grid-cols-3 gap-2.5" onsubmit={save}>
+		<form class="grid grid-cols-3 gap-2.5" onsubmit={() => attempt.run(save)}>
 			<label class="col-span-2">
 				<span class="text-caption">Name</span>
-				<input class="input w-full" required bind:value={draft.name}>
+				<input
+					class="input w-full"
+					required
+					name="name"
+					maxlength={LIMITS.nameLength}
+					bind:value={draft.name}
+				>
 			</label>
 			<label>
 				<span class="text-caption">Unit</span>
-				<input class="input w-full" autocapitalize="off" placeholder="Optional" bind:value={draft.unit}>
+				<input
+					class="input w-full"
+					autocapitalize="off"
+					placeholder="Optional"
+					name="unit"
+					maxlength={LIMITS.unitLength}
+					bind:value={draft.unit}
+				>
 			</label>
 			<label class="col-span-3">
 				<span class="text-caption">At most one result every (seconds)</span>
@@ -154,7 +162,7 @@ async function save(event: SubmitEvent): Promise<void> {
 				>
 			</label>
 			<Problem class="col-span-3" message={attempt.problem} />
-			<button type="submit" class="btn btn-primary col-span-2" disabled={isSaving}>Save</button>
+			<button type="submit" class="btn btn-primary col-span-2">Save</button>
 			<a class="btn" href={saved ? sensorHref(saved.sensor_id) : "/formulas"}>Cancel</a>
 		</form>
 	</div>

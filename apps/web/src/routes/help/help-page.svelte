@@ -3,14 +3,11 @@ import { router } from "../../stores/navigation/router.svelte.ts";
 import { word } from "../../text/word.ts";
 import type { PageProps } from "../pages.ts";
 import ManualArticle from "./manual-article.svelte";
-import { CONTENTS } from "./manual-contents.ts";
+import { CONTENTS, GROUPS } from "./manual-contents.ts";
 import { PAGES } from "./manual-pages.ts";
 import { searchManual } from "./search-manual.ts";
 
 const { params }: PageProps = $props();
-
-/** The titles of the groups in the manual's index, which are translated. */
-const GROUPS = ["Getting started", "Using Sensocto", "Running a server", "Reference"];
 
 const MAX_QUERY = 200;
 

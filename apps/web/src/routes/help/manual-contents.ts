@@ -7,3 +7,11 @@ const index = import.meta.glob<ManualGroup[]>("../../../../../docs/README.md", {
 
 /** The manual's contents, which load without its pages. The first groups are for hosts and participants. */
 export const CONTENTS: readonly ManualGroup[] = Object.values(index)[0]!;
+
+/** The group titles that have a translation. In a component, the build would translate this list itself. */
+export const GROUPS: readonly string[] = [
+	"Getting started",
+	"Using Sensocto",
+	"Running a server",
+	"Reference",
+];

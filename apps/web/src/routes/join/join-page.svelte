@@ -122,6 +122,7 @@ async function enter(): Promise<void> {
 				<p role="status" {@attach (node) => node.scrollIntoView({ block: "center" })}>
 					Waiting for the host to admit you. No one can see or hear you yet.
 				</p>
+				<a class="btn btn-ghost" href="/rooms">Stop waiting</a>
 			{:else if !me && !needsAccount}
 				<p><a href={signInHref(location.pathname)}>I have an account</a></p>
 			{/if}

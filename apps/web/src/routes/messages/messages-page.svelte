@@ -50,7 +50,14 @@ function changed(offered: readonly ScaleConversion[]): Promise<unknown> {
 	return read();
 }
 
-const remove = (id: string) => attempt.run(() => messageApi.unmap(id).then(changed));
+const remove = (id: string, target: string) =>
+	attempt.run(() => messageApi.unmap(id).then(changed), {
+		question: {
+			title: `Delete the mapping to ${target}?`,
+			loss: "The mapping, with its scale and unit, no longer applies to new messages. The samples are kept.",
+			action: "Delete",
+		},
+	});
 </script>
 
 <PageHeader title="Unrecognised messages" sub={messages?.length ? counted(messages.length, "topic") : ""} />
@@ -132,7 +139,7 @@ const remove = (id: string) => attempt.run(() => messageApi.unmap(id).then(chang
 							type="button"
 							class="btn btn-sm btn-ghost"
 							aria-label="Delete {target} (samples are kept)"
-							onclick={() => remove(id)}
+							onclick={() => remove(id, target)}
 						>
 							<Trash2 size={15} aria-hidden="true" />
 						</button>

@@ -1,6 +1,6 @@
 <script lang="ts">
 import { accountApi, type MyData } from "../../api/account-api.ts";
-import { Attempt } from "../../api/attempt.svelte.ts";
+import { type ActionOptions, Attempt } from "../../api/attempt.svelte.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
 import { privacy } from "../../features/privacy/privacy.svelte.ts";
 import { person } from "../../stores/account/me.svelte.ts";
@@ -23,7 +23,8 @@ $effect(() => {
 	privacy.notices;
 	void attempt.load(read);
 });
-const change = (work: () => Promise<unknown>) => attempt.run(() => work().then(read));
+const change = (work: () => Promise<unknown>, options?: ActionOptions) =>
+	attempt.run(() => work().then(read), options);
 
 const names = $derived(new Map(data?.sensors.map(({ sensor_id, sensor_name }) => [sensor_id, sensor_name])));
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+import type { ActionOptions } from "../../api/attempt.svelte.ts";
 import { sensorApi, type Visibility } from "../../api/sensor-api.ts";
 import AdminAccessNote from "../../features/privacy/admin-access-note.svelte";
 import { sensorHref } from "../../stores/navigation/route-match.ts";
@@ -11,7 +12,7 @@ interface Props {
 	/** The sensors of one device. */
 	sensors: readonly OwnSensor[];
 	/** Runs a change and reloads the page's data. */
-	change: (work: () => Promise<unknown>) => void;
+	change: (work: () => Promise<unknown>, options?: ActionOptions) => void;
 }
 
 const { sensors, change }: Props = $props();
@@ -48,7 +49,8 @@ async function setVisibility(chosen: Visibility): Promise<void> {
 		<select
 			class="select w-full"
 			value={visibility}
-			onchange={({ currentTarget: { value } }) => change(() => setVisibility(value as Visibility))}
+			onchange={({ currentTarget: { value } }) =>
+				change(() => setVisibility(value as Visibility), { previous: visibility })}
 		>
 			<option value="private">Only me</option>
 			<option value="room">The rooms it is in</option>

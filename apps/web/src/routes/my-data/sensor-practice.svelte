@@ -1,4 +1,5 @@
 <script lang="ts">
+import type { ActionOptions } from "../../api/attempt.svelte.ts";
 import { sensorApi } from "../../api/sensor-api.ts";
 import WithdrawData from "../../features/privacy/withdraw-data.svelte";
 import { directory } from "../../stores/directory.svelte.ts";
@@ -8,7 +9,7 @@ interface Props {
 	/** The sensors with which one device has measured practice. */
 	sensors: readonly OwnSensor[];
 	/** Runs a change and reloads the page's data. */
-	change: (work: () => Promise<unknown>) => void;
+	change: (work: () => Promise<unknown>, options?: ActionOptions) => void;
 }
 
 /** Who can read the practice that a device has measured. */
@@ -57,6 +58,6 @@ async function withdraw(): Promise<void> {
 		</button>
 	{/if}
 	{#if withdrawable.length > 0}
-		<WithdrawData isPractice withdraw={() => change(withdraw)} />
+		<WithdrawData isPractice withdraw={(question) => change(withdraw, { question })} />
 	{/if}
 </div>

@@ -1,6 +1,7 @@
 <script lang="ts">
 import type { SensorSharing } from "@sensocto/protocol/schemas";
 import type { MyData } from "../../api/account-api.ts";
+import type { ActionOptions } from "../../api/attempt.svelte.ts";
 import { sensorApi } from "../../api/sensor-api.ts";
 import ConsentText from "../../features/privacy/consent-text.svelte";
 import { acceptAudience } from "../../features/privacy/shown-audience.ts";
@@ -12,7 +13,7 @@ interface Props {
 	/** Whether all sensors of this device are private. */
 	isDevicePrivate: boolean;
 	/** Runs a change and reloads the page's data. */
-	change: (work: () => Promise<unknown>) => void;
+	change: (work: () => Promise<unknown>, options?: ActionOptions) => void;
 }
 
 const { sensor, isDevicePrivate, change }: Props = $props();
@@ -91,7 +92,9 @@ function resume(room: SensorSharing): void {
 			</button>
 		{/if}
 		{#if !room.paused || room.periods.length > 0}
-			<WithdrawData withdraw={() => change(() => sensorApi.withdraw(id, room.room_id))} />
+			<WithdrawData
+				withdraw={(question) => change(() => sensorApi.withdraw(id, room.room_id), { question })}
+			/>
 		{/if}
 	</div>
 {/each}

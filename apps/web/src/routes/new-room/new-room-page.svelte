@@ -20,11 +20,11 @@ async function send(): Promise<void> {
 <AccountForm title="New room" action="Create room" {send}>
 	<label>
 		Name
-		<input class="input" maxlength="100" required bind:value={name} data-testid="room-name">
+		<input class="input" maxlength="100" required name="name" bind:value={name} data-testid="room-name">
 	</label>
 	<label>
 		Description (optional)
-		<input class="input" maxlength="500" bind:value={description}>
+		<input class="input" maxlength="500" name="description" bind:value={description}>
 	</label>
 	<label class="switch">
 		<input type="checkbox" class="toggle" bind:checked={isPublic}>

@@ -7,21 +7,17 @@ import { saveText } from "../../ui/save-text.ts";
 const { file, download }: { file: ListedFile; download: (source: string) => Promise<Blob> } = $props();
 
 const attempt = new Attempt();
-let isLoading = $state(false);
 /** Another peer chooses the title, so the name always ends with the validated extension. */
 const name = $derived(file.title + file.source.slice(file.source.lastIndexOf(".")));
 
-async function save(): Promise<void> {
-	isLoading = true;
-	await attempt.run(async () => saveText(await download(file.source), name, "application/octet-stream"));
-	isLoading = false;
-}
+const save = (): Promise<void> =>
+	attempt.run(async () => saveText(await download(file.source), name, "application/octet-stream"));
 </script>
 
 <li class="cluster gap-2" data-testid="file">
 	<span class="min-w-0 flex-1 wrap-anywhere">{name}</span>
-	<button type="button" class="btn" disabled={isLoading} onclick={save}>
-		{isLoading ? "Loading" : "Download"}
+	<button type="button" class="btn" onclick={save}>
+		{attempt.isBusy ? "Loading" : "Download"}
 	</button>
 	<Problem class="basis-full" message={attempt.problem} />
 </li>

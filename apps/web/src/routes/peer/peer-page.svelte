@@ -2,7 +2,6 @@
 import LogOut from "@lucide/svelte/icons/log-out";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { language } from "../../stores/account/language.svelte.ts";
-import DialogButton from "../../ui/dialog-button.svelte";
 import Loading from "../../ui/loading.svelte";
 import Problem from "../../ui/problem.svelte";
 import ConnectionCard from "./connection-card.svelte";
@@ -18,6 +17,15 @@ $effect(() => {
 	document.title = title;
 	document.documentElement.lang = language.locale;
 });
+
+const leave = () =>
+	leaving.run(() => live.leave(), {
+		question: {
+			title: "Leave this room?",
+			loss: "This deletes the room's copy from this browser. Changes that are saved only here are lost.",
+			action: "Leave and delete",
+		},
+	});
 
 function reopen(): void {
 	live.close();
@@ -36,21 +44,13 @@ function takeOverIfVisible(): void {
 	<header class="hstack gap-3">
 		<h1 class="min-w-0 flex-1 wrap-anywhere">{title}</h1>
 		{#if live.link && live.phase !== "left"}
-			<DialogButton label="Leave" icon={LogOut} text="Leave" testid="leave" buttonClass="btn">
-				{#snippet children(close)}
-					<h2>Leave this room?</h2>
-					<p>This deletes the room's copy from this browser. Changes that are saved only here are lost.</p>
-					<Problem message={leaving.problem} />
-					<div class="modal-action">
-						<button type="button" class="btn" onclick={close}>Cancel</button>
-						<button type="button" class="btn btn-error" onclick={() => leaving.run(() => live.leave())}>
-							Leave and delete
-						</button>
-					</div>
-				{/snippet}
-			</DialogButton>
+			<button type="button" class="btn" data-testid="leave" onclick={leave}>
+				<LogOut size={15} aria-hidden="true" />
+				<span>Leave</span>
+			</button>
 		{/if}
 	</header>
+	<Problem message={leaving.problem} />
 	{#if live.phase === "unlinked"}
 		<p role="status">No room is open. To join one, open the link that you were sent.</p>
 	{:else if live.phase === "damaged"}

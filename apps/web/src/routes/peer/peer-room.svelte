@@ -25,12 +25,11 @@ $effect(() => {
 	return () => clearInterval(timer);
 });
 
-function annotate(event: SubmitEvent): Promise<void> {
-	event.preventDefault();
-	const written = text.trim();
-	text = "";
-	return attempt.run(() => live.call("annotate", randomUuid(), written));
-}
+const annotate = (): Promise<void> =>
+	attempt.run(async () => {
+		await live.call("annotate", randomUuid(), text.trim());
+		text = "";
+	});
 </script>
 
 <div class="grid grid-cols-1 items-start gap-3 md:grid-cols-2">
@@ -62,7 +61,7 @@ function annotate(event: SubmitEvent): Promise<void> {
 				annotations={content.annotations}
 				{now}
 				mayRemove={({ author }) => live.mayWrite && author.id === status.ownId}
-				remove={(id) => attempt.run(() => live.call("removeAnnotation", id))}
+				remove={(id) => live.call("removeAnnotation", id)}
 			/>
 			<Problem message={attempt.problem} />
 		</section>

@@ -44,12 +44,22 @@ $effect(() => {
 	void read();
 });
 
-const rename = (id: string, name: string) =>
-	attempt.run(async () => {
-		if (name.trim() !== "") await recordingApi.change(id, { name });
-		await read();
+const rename = ({ id, name: previous }: Recording, name: string) =>
+	attempt.run(
+		async () => {
+			if (name.trim() !== "") await recordingApi.change(id, { name });
+			await read();
+		},
+		{ previous },
+	);
+const remove = ({ id, name }: Recording) =>
+	attempt.run(() => recordingApi.remove(id).then(read), {
+		question: {
+			title: `Delete “${name}”?`,
+			loss: "The recording and its report are permanently deleted. The samples are kept.",
+			action: "Delete",
+		},
 	});
-const remove = (id: string) => attempt.run(() => recordingApi.remove(id).then(read));
 const spanOf = (recording: Recording) => {
 	const fromMs = Date.parse(recording.from);
 	return { fromMs, toMs: fromMs + lengthOf(recording) };
@@ -98,7 +108,7 @@ const lengthOf = ({ from, to }: Recording): number =>
 						aria-label="Name"
 						value={recording.name}
 						maxlength="200"
-						onchange={({ currentTarget }) => rename(recording.id, currentTarget.value)}
+						onchange={({ currentTarget }) => rename(recording, currentTarget.value)}
 					>
 					<small>
 						{dateTimeText(recording.from)}
@@ -121,7 +131,7 @@ const lengthOf = ({ from, to }: Recording): number =>
 						class="btn btn-sm btn-ghost"
 						aria-label="Delete {recording.name} (samples are kept)"
 						title="Delete recording (samples are kept)"
-						onclick={() => remove(recording.id)}
+						onclick={() => remove(recording)}
 					>
 						<Trash2 size={15} aria-hidden="true" />
 					</button>

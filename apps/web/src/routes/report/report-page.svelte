@@ -122,17 +122,22 @@ const mayRemove = $derived(
 		!reader.me?.restricted_to &&
 		(isParticipant || practiceRoom?.value !== undefined),
 );
-let isDeleting = $state(false);
 
-function remove(): void {
-	if (isDeleting)
-		void attempt.run(async () => {
+const remove = () =>
+	attempt.run(
+		async () => {
 			await sessionApi.remove({ id, room_id: report!.room_id! });
 			await outbox.discard(id);
 			router.navigate("/", { replace: true });
-		});
-	isDeleting = true;
-}
+		},
+		{
+			question: {
+				title: "Remove this practice?",
+				loss: "Its report is permanently deleted, and it no longer counts for your progress.",
+				action: "Remove from my progress",
+			},
+		},
+	);
 </script>
 
 <PageHeader title={justEnded?.name ?? "Report"} />
@@ -274,15 +279,7 @@ function remove(): void {
 					{/if}
 				{/if}
 				{#if mayRemove}
-					<button
-						type="button"
-						class="btn"
-						class:btn-error={isDeleting}
-						onclick={remove}
-						onblur={() => (isDeleting = false)}
-					>
-						{isDeleting ? "Remove from my progress" : "Remove"}
-					</button>
+					<button type="button" class="btn" onclick={remove}>Remove</button>
 				{/if}
 				<Problem message={attempt.problem} />
 			</div>

@@ -13,7 +13,6 @@ const { resource, row }: { resource: string; row: string } = $props();
 
 const attempt = new Attempt();
 let detail = $state.raw<ResourceDetail>();
-let isConfirming = $state(false);
 
 $effect(() => {
 	const [table, id] = [resource, row];
@@ -29,10 +28,19 @@ async function change(values: object): Promise<void> {
 }
 
 const remove = () =>
-	attempt.run(async () => {
-		await resourceApi.remove(resource, row);
-		router.navigate(resourceHref(resource), { replace: true });
-	});
+	attempt.run(
+		async () => {
+			await resourceApi.remove(resource, row);
+			router.navigate(resourceHref(resource), { replace: true });
+		},
+		{
+			question: {
+				title: `Delete “${detail?.label}”?`,
+				loss: "The row is permanently deleted.",
+				action: "Delete",
+			},
+		},
+	);
 </script>
 
 <Problem message={attempt.problem} />
@@ -83,14 +91,8 @@ const remove = () =>
 					{/each}
 				</ul>
 			</section>
-			{#if detail.can_remove && !isConfirming}
-				<button type="button" class="btn" onclick={() => (isConfirming = true)}>Delete …</button>
-			{:else if detail.can_remove}
-				<p role="alert">Permanently delete this row?</p>
-				<button type="button" class="btn btn-error" data-testid="resource-remove" onclick={remove}>
-					Delete
-				</button>
-				<button type="button" class="btn" onclick={() => (isConfirming = false)}>Cancel</button>
+			{#if detail.can_remove}
+				<button type="button" class="btn" onclick={remove}>Delete …</button>
 			{/if}
 		</div>
 	</div>

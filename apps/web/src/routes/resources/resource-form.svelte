@@ -24,8 +24,7 @@ const attempt = new Attempt();
 const before = untrack(() => inputsOf(fields, row?.values));
 const inputs = $state(structuredClone(before));
 
-function submit(event: SubmitEvent): void {
-	event.preventDefault();
+function submit(): void {
 	const values = Object.entries(fields)
 		.filter(([name]) => row === undefined || JSON.stringify(inputs[name]) !== JSON.stringify(before[name]))
 		.map(([name, field]) => [name, fieldValue(field, inputs[name]!)]);
@@ -63,7 +62,7 @@ function submit(event: SubmitEvent): void {
 					bind:value={inputs[name] as string}
 				/>
 			{:else if kind.enum}
-				<select class="select w-full" id="field-{name}" bind:value={inputs[name]}>
+				<select class="select w-full" id="field-{name}" {name} bind:value={inputs[name]}>
 					{#each kind.enum as option (option)}
 						<option value={option}>{option}</option>
 					{/each}
@@ -72,6 +71,7 @@ function submit(event: SubmitEvent): void {
 				<input
 					class="input w-full"
 					id="field-{name}"
+					{name}
 					required={!mayBeEmpty(field)}
 					placeholder={kind.type === "array" ? word("Separated by commas") : ""}
 					bind:value={inputs[name]}

@@ -32,11 +32,20 @@ const make = (canWrite: boolean) =>
 			ticket.bootstrap_peers.every(({ addrs }) => addrs.every((each) => /^(127\.|\[::1\])/.test(each)));
 	});
 const revokeLinks = () =>
-	work.run(async () => {
-		await roomApi.takeTicketsBack(id);
-		link = "";
-		note = "All existing links are revoked. Other servers keep the content they already have.";
-	});
+	work.run(
+		async () => {
+			await roomApi.takeTicketsBack(id);
+			link = "";
+			note = "All existing links are revoked. Other servers keep the content they already have.";
+		},
+		{
+			question: {
+				title: "Revoke all links?",
+				loss: "Other servers and browsers that joined with a link are disconnected, and need a new one.",
+				action: "Revoke all links",
+			},
+		},
+	);
 $effect(() =>
 	poll(async (signal) => {
 		// If the server is unreachable, keep the last count. The page already reports the lost connection.

@@ -8,11 +8,8 @@ const { room }: { room: RoomView } = $props();
 
 const attempt = new Attempt();
 
-async function save(field: keyof RoomChange & keyof RoomView, select: HTMLSelectElement): Promise<void> {
-	await attempt.run(() => roomApi.change(room.id, { [field]: select.value }));
-	// After a failure, reset the field to the setting that is in effect.
-	if (attempt.problem !== "") select.value = String(room[field]);
-}
+const save = (field: keyof RoomChange & keyof RoomView, { value }: HTMLSelectElement) =>
+	attempt.run(() => roomApi.change(room.id, { [field]: value }), { previous: String(room[field]) });
 </script>
 
 <SettingsCard title="Privacy" problem={attempt.problem}>

@@ -11,19 +11,20 @@ import { session } from "../../stores/session.svelte.ts";
 import { word } from "../../text/word.ts";
 import EmptyState from "../../ui/empty-state.svelte";
 import Loading from "../../ui/loading.svelte";
+import Problem from "../../ui/problem.svelte";
 import SettingsCard from "../../ui/settings-card.svelte";
 import type { PageProps } from "../pages.ts";
 import DeviceLink from "./device-link.svelte";
 import NewInviteLink from "./new-invite-link.svelte";
 import OtherServers from "./other-servers.svelte";
 import PrivacyCard from "./privacy-card.svelte";
-import RemoveMember from "./remove-member.svelte";
 
 const { params }: PageProps = $props();
 
 const reading = new Attempt();
 const saving = new Attempt();
 const managing = new Attempt();
+const renewing = new Attempt();
 const ending = new Attempt();
 let room = $state.raw<RoomView>();
 let members = $state.raw<readonly RoomMember[]>([]);
@@ -61,8 +62,7 @@ $effect(() => {
 	return () => void channel.leave();
 });
 
-const save = (event: SubmitEvent) => {
-	event.preventDefault();
+const save = () => {
 	saved = false;
 	return saving.run(async () => {
 		await roomApi.change(id, { name: name.trim(), description: description.trim() || null });
@@ -74,17 +74,44 @@ const turn = (change: Parameters<typeof roomApi.change>[1]) =>
 		await roomApi.change(id, change);
 		await read();
 	});
-const manage = (work: () => Promise<unknown>) =>
-	managing.run(async () => {
-		await work();
-		await read();
+const renewCode = () =>
+	renewing.run(() => roomApi.renewCode(id).then(read), {
+		question: {
+			title: "Create a new code?",
+			loss: "The old code and its links stop working. Members stay in the room.",
+			action: "New code",
+		},
 	});
-const removeMember = (memberId: string) =>
-	managing.run(async () => {
-		await roomApi.sendAway(id, memberId);
-		await read();
-		hasRemovedMember = true;
+
+function setRole(member: RoomMember, role: RoomRole): Promise<void> {
+	const question = {
+		title: `Make ${member.name} the owner?`,
+		loss: "You become an admin, and can no longer change roles or delete the room. Only the new owner can undo this.",
+		action: "Transfer ownership",
+	};
+	return managing.run(() => roomApi.setRole(id, member.id, role).then(read), {
+		previous: member.role,
+		question: role === "owner" ? question : undefined,
 	});
+}
+
+function removeMember(member: RoomMember): Promise<void> {
+	const loss = [
+		"They leave the room and its call immediately. The room gets a new code, so its old invite links stop working. Other members stay in the room.",
+		room?.is_public && !room.waiting_room
+			? "This room is open to everyone on this server, so they can return under another name. To prevent that, turn on the waiting room."
+			: "",
+	].join(" ");
+	return managing.run(
+		async () => {
+			await roomApi.sendAway(id, member.id);
+			await read();
+			hasRemovedMember = true;
+		},
+		{ question: { title: `Remove ${member.name}?`, loss, action: "Remove" } },
+	);
+}
+
 const remove = () =>
 	ending.run(async () => {
 		await roomApi.remove(id);
@@ -107,6 +134,7 @@ const restore = () =>
 		{#snippet actions()}
 			<button type="button" class="btn" data-testid="restore" onclick={restore}>Restore</button>
 			<a class="btn btn-primary" href="/rooms">Your rooms</a>
+			<Problem message={ending.problem} class="basis-full" />
 		{/snippet}
 	</EmptyState>
 {:else if reading.problem}
@@ -122,11 +150,15 @@ const restore = () =>
 						maxlength="100"
 						required
 						readonly={isRemote}
+						name="name"
 						bind:value={name}
 						data-testid="room-name"
 					>
 				</label>
-				<label>Description (optional) <input class="input" maxlength="500" bind:value={description}></label>
+				<label
+					>Description (optional)
+					<input class="input" maxlength="500" name="description" bind:value={description}></label
+				>
 				<button type="submit" class="btn">{saved ? "Saved" : "Save"}</button>
 			</form>
 			{#if isRemote}
@@ -151,19 +183,12 @@ const restore = () =>
 		</SettingsCard>
 		<PrivacyCard {room} />
 		<KindsCard roomId={id} />
-		<SettingsCard title="Room code">
+		<SettingsCard title="Room code" problem={renewing.problem}>
 			<p>
 				People join with the code <b>{room.join_code?.slice(0, 4)} {room.join_code?.slice(4)}</b>. If you
 				create a new code, the old code and its links stop working.
 			</p>
-			<button
-				type="button"
-				class="btn"
-				data-testid="renew"
-				onclick={() => manage(() => roomApi.renewCode(id))}
-			>
-				New code
-			</button>
+			<button type="button" class="btn" data-testid="renew" onclick={renewCode}>New code</button>
 		</SettingsCard>
 		{#if isRemote}
 			<SettingsCard title="Other servers">
@@ -203,8 +228,7 @@ const restore = () =>
 										class="select w-auto"
 										aria-label="Role of {member.name}"
 										value={member.role}
-										onchange={(event) =>
-											manage(() => roomApi.setRole(id, member.id, event.currentTarget.value as RoomRole))}
+										onchange={(event) => setRole(member, event.currentTarget.value as RoomRole)}
 									>
 										{#each ROLES as [role, word] (role)}
 											<option value={role}>{word}</option>
@@ -214,7 +238,15 @@ const restore = () =>
 										{/if}
 									</select>
 								{/if}
-								<RemoveMember name={member.name} {room} remove={() => removeMember(member.id)} />
+								<button
+									type="button"
+									class="btn btn-sm"
+									aria-label="Remove {member.name}"
+									data-testid="remove-member"
+									onclick={() => removeMember(member)}
+								>
+									Remove
+								</button>
 							</span>
 						{/if}
 					</li>

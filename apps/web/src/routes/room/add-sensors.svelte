@@ -32,18 +32,20 @@ const matching = $derived(
 	directory.sensors.filter((sensor) => !sensor.formula_id && matchesSearch(sensor, search)),
 );
 
-async function toggle(box: HTMLInputElement, sensorId: string): Promise<void> {
+function toggle(isAdded: boolean, sensorId: string, name: string): Promise<void> {
 	const roomId = live.room?.id ?? "";
-	const isOwn = directory.get(sensorId)?.owner_id === person.me?.id;
-	await attempt.run(() => {
-		if (box.checked) return roomApi.bring(roomId, sensorId, live.room && acceptAudience(roomId, live.room));
-		// Removing a sensor would also take it out of the room's earlier reports.
-		return isOwn
-			? sensorApi.changeSharing(sensorId, roomId, { paused: true })
-			: roomApi.takeOut(roomId, sensorId);
+	if (isAdded)
+		return attempt.run(() => roomApi.bring(roomId, sensorId, live.room && acceptAudience(roomId, live.room)));
+	// Removing a sensor would also take it out of the room's earlier reports.
+	if (directory.get(sensorId)?.owner_id === person.me?.id)
+		return attempt.run(() => sensorApi.changeSharing(sensorId, roomId, { paused: true }));
+	return attempt.run(() => roomApi.takeOut(roomId, sensorId), {
+		question: {
+			title: `Remove ${name} from the room?`,
+			loss: "The room also loses this sensor's past data, and its results disappear from earlier reports. Its owner keeps the data.",
+			action: "Remove",
+		},
 	});
-	// Reset the checkbox after a failure. Left unchecked, it would suggest that the sensor is no longer shared.
-	if (attempt.problem !== "") box.checked = live.sensorIds.has(sensorId);
 }
 </script>
 
@@ -68,7 +70,7 @@ async function toggle(box: HTMLInputElement, sensorId: string): Promise<void> {
 							type="checkbox"
 							class="checkbox"
 							checked={isIn}
-							onchange={(event) => toggle(event.currentTarget, sensor_id)}
+							onchange={(event) => toggle(event.currentTarget.checked, sensor_id, sensor_name)}
 						>
 						<span
 							>{sensor_name}<small class="block text-muted"

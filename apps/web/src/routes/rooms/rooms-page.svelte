@@ -1,7 +1,8 @@
 <script lang="ts">
 import type { RoomView } from "@sensocto/protocol";
+import { ApiError } from "../../api/api-error.ts";
 import { Attempt } from "../../api/attempt.svelte.ts";
-import { type DeletedRoom, roomApi, roomHref, ticketPath } from "../../api/room-api.ts";
+import { type DeletedRoom, joinPath, roomApi, roomHref, ticketPath } from "../../api/room-api.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
 import { person } from "../../stores/account/me.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
@@ -25,10 +26,15 @@ void reading.load(async () => {
 	if (person.me?.is_guest === false) deleted = await roomApi.deleted();
 });
 
-const join = (event: SubmitEvent) => {
-	event.preventDefault();
-	return joining.run(async () => router.navigate(roomHref((await roomApi.join(code)).id)));
-};
+async function join(): Promise<void> {
+	try {
+		router.navigate(roomHref((await roomApi.join(code)).id));
+	} catch (error) {
+		if (ApiError.from(error).code !== "waiting_for_host") throw error;
+		// Only that page waits for the admission.
+		router.navigate(joinPath(code));
+	}
+}
 const openLink = (event: SubmitEvent) => {
 	event.preventDefault();
 	router.navigate(ticketPath(link));
@@ -42,11 +48,12 @@ const openLink = (event: SubmitEvent) => {
 </PageHeader>
 
 <div class="page grid content-start gap-5.5">
-	<form class="card-surface" onsubmit={join}>
+	<form class="card-surface" onsubmit={() => joining.run(join)}>
 		<label class="grid flex-1 gap-1">
 			Room code
 			<input
 				class="input w-full uppercase"
+				name="code"
 				placeholder="ABCD EFGH"
 				maxlength="12"
 				autocapitalize="characters"

@@ -1,5 +1,6 @@
 <script lang="ts">
 import type { SensorSummary } from "@sensocto/protocol";
+import { translateError } from "../../api/error-text.ts";
 import { pulse } from "../../stores/pulse.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
 import { agoText } from "../../text/ago-text.ts";
@@ -15,7 +16,7 @@ const shared = $derived(sharedSensorWarning(sensor));
 
 {#if refusal}
 	<p class="card-surface" role="status" data-testid="refusal">
-		<b>Data from this sensor was rejected</b>, {agoText(now - refusal.at)}: {refusal.message}
+		<b>Data from this sensor was rejected</b>, {agoText(now - refusal.at)}: {translateError(refusal.message)}
 	</p>
 {/if}
 {#if sensor.dropped}

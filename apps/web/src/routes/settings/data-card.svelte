@@ -22,10 +22,7 @@ const ask = () =>
 		guestName = (await accountApi.browserGuest()).guest?.name;
 		deletion = await accountApi.previewDeletion();
 	});
-const remove = (event: SubmitEvent) => {
-	event.preventDefault();
-	return attempt.run(() => signOutWith(accountApi.remove));
-};
+const remove = () => attempt.run(() => signOutWith(accountApi.remove));
 </script>
 
 <SettingsCard title="Your data" problem={attempt.problem}>

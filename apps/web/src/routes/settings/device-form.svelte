@@ -3,6 +3,7 @@ import { accountApi } from "../../api/account-api.ts";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { type Connector, connectorApi } from "../../api/connector-api.ts";
 import { sensorHref } from "../../stores/navigation/route-match.ts";
+import type { Question } from "../../ui/action/ask.ts";
 import Problem from "../../ui/problem.svelte";
 
 interface Props {
@@ -18,27 +19,33 @@ const { changed, close, device, tokenEnded }: Props = $props();
 const attempt = new Attempt();
 // svelte-ignore state_referenced_locally
 let name = $state(device.name);
-let isConfirming = $state(false);
 
 /** The new display name, or null to use the device's own name. */
 const given = $derived([device.device_name, ""].includes(name.trim()) ? null : name.trim());
 
 /** Runs an action and closes the dialog if it succeeds. */
-const finish = (work: () => Promise<unknown>) =>
-	attempt.run(async () => {
-		await work();
-		changed();
-		close();
-	});
-const save = (event: SubmitEvent) => {
-	event.preventDefault();
-	return given === device.name ? close() : finish(() => connectorApi.rename(device.id, given));
-};
-const endToken = (id: string) =>
-	finish(async () => {
-		await accountApi.endToken(id);
-		tokenEnded();
-	});
+const finish = (work: () => Promise<unknown>, question?: Question) =>
+	attempt.run(
+		async () => {
+			await work();
+			changed();
+			close();
+		},
+		{ question },
+	);
+const save = () => finish(async () => given === device.name || connectorApi.rename(device.id, given));
+const endToken = (id: string, token: string) =>
+	finish(
+		async () => {
+			await accountApi.endToken(id);
+			tokenEnded();
+		},
+		{
+			title: `Revoke “${token}”?`,
+			loss: `This also blocks all other devices and scripts that use the access token “${token}”.`,
+			action: "Revoke token",
+		},
+	);
 </script>
 
 <h2 class="wrap-anywhere">{device.name}</h2>
@@ -65,17 +72,9 @@ const endToken = (id: string) =>
 
 {#if device.token !== null}
 	{@const { id, name: token } = device.token}
-	{#if isConfirming}
-		<p role="alert">This also blocks all other devices and scripts that use the access token “{token}”.</p>
-		<button type="button" class="btn btn-error" data-testid="revoke-really" onclick={() => endToken(id)}>
-			Revoke token
-		</button>
-		<button type="button" class="btn" onclick={() => (isConfirming = false)}>Cancel</button>
-	{:else}
-		<button type="button" class="btn" data-testid="revoke" onclick={() => (isConfirming = true)}>
-			Revoke access …
-		</button>
-	{/if}
+	<button type="button" class="btn" data-testid="revoke" onclick={() => endToken(id, token)}>
+		Revoke access …
+	</button>
 {/if}
 {#if device.status === "offline"}
 	<button

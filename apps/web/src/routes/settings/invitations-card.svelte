@@ -14,20 +14,27 @@ const load = async (): Promise<void> => {
 };
 void attempt.load(load);
 
-const create = (event: SubmitEvent) => {
-	event.preventDefault();
-	return attempt.run(async () => {
+const create = () =>
+	attempt.run(async () => {
 		created = await accountApi.invite(email);
 		email = "";
 		await load();
 	});
-};
-const revoke = (id: string) =>
-	attempt.run(async () => {
-		await accountApi.revokeInvitation(id);
-		if (created?.id === id) created = undefined;
-		await load();
-	});
+const revoke = ({ email: address, id }: InvitationEntry) =>
+	attempt.run(
+		async () => {
+			await accountApi.revokeInvitation(id);
+			if (created?.id === id) created = undefined;
+			await load();
+		},
+		{
+			question: {
+				title: `Revoke the invitation for ${address}?`,
+				loss: "Its link stops working.",
+				action: "Revoke",
+			},
+		},
+	);
 </script>
 
 <SettingsCard title="Invitations" problem={attempt.problem}>
@@ -47,13 +54,14 @@ const revoke = (id: string) =>
 					{invitation.email}
 					<small>until {dateText(invitation.expires_at)}</small>
 				</span>
-				<button type="button" class="btn" onclick={() => revoke(invitation.id)}>Revoke</button>
+				<button type="button" class="btn" onclick={() => revoke(invitation)}>Revoke</button>
 			</li>
 		{/each}
 	</ul>
 	<form onsubmit={create}>
 		<label
-			>Email address <input class="input" type="email" required maxlength="254" bind:value={email}></label
+			>Email address
+			<input class="input" type="email" name="email" required maxlength="254" bind:value={email}></label
 		>
 		<button type="submit" class="btn">Create link</button>
 	</form>

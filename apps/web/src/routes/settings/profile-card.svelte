@@ -28,18 +28,19 @@ const publish = ({ currentTarget }: Event & { currentTarget: HTMLInputElement })
 		await accountApi.publish(wanted);
 		isPublic = wanted;
 	});
-const save = (event: SubmitEvent) => {
-	event.preventDefault();
-	return attempt.run(async () => {
+const save = () =>
+	attempt.run(async () => {
 		await accountApi.rename(name);
 		await person.refresh();
 	});
-};
 </script>
 
 <SettingsCard title="Profile" problem={attempt.problem}>
 	<form onsubmit={save}>
-		<label>Name <input class="input" required maxlength="100" autocomplete="name" bind:value={name}></label>
+		<label
+			>Name
+			<input class="input" required maxlength="100" autocomplete="name" name="name" bind:value={name}></label
+		>
 		<button type="submit" class="btn" disabled={name.trim() === me.display_name}>Save</button>
 	</form>
 	{#if me.email === null}

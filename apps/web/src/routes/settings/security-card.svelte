@@ -15,17 +15,12 @@ void attempt.load(async () => {
 });
 
 // Enabling or disabling two-factor authentication replaces the session, so the page reloads to use the new one.
-const toggle = (event: SubmitEvent) => {
-	event.preventDefault();
-	return attempt.run(async () => {
+const toggle = () =>
+	attempt.run(async () => {
 		if (isEnabled) await accountApi.disableTotp(password).then(() => location.reload());
 		else setup = await accountApi.setUpTotp(password);
 	});
-};
-const verify = (event: SubmitEvent) => {
-	event.preventDefault();
-	return attempt.run(() => accountApi.verifySecondFactor(code).then(() => location.reload()));
-};
+const verify = () => attempt.run(() => accountApi.verifySecondFactor(code).then(() => location.reload()));
 </script>
 
 <SettingsCard title="Two-factor authentication" problem={attempt.problem}>
@@ -48,6 +43,7 @@ const verify = (event: SubmitEvent) => {
 				>
 			</label>
 			<button type="submit" class="btn btn-primary">Verify</button>
+			<button type="button" class="btn" onclick={() => (setup = undefined)}>Cancel</button>
 		</form>
 	{:else if isEnabled !== undefined}
 		<p>

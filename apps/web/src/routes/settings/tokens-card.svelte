@@ -20,23 +20,24 @@ const read = async (): Promise<void> => {
 };
 void attempt.load(read);
 
-const make = (event: SubmitEvent) => {
-	event.preventDefault();
-	return attempt.run(async () => {
+const make = () =>
+	attempt.run(async () => {
 		made = (await accountApi.makeToken(name, days)).token;
 		name = "";
 		await read();
 	});
-};
 const removeExpiry = (id: string) =>
 	attempt.run(async () => {
 		await accountApi.removeTokenExpiry(id);
 		await read();
 	});
-const end = (id: string) =>
-	attempt.run(async () => {
-		await accountApi.endToken(id);
-		await read();
+const end = (token: TokenEntry) =>
+	attempt.run(() => accountApi.endToken(token.id).then(read), {
+		question: {
+			title: `Revoke “${token.name}”?`,
+			loss: "All devices and scripts that use this access token are blocked until you give them a new one.",
+			action: "Revoke token",
+		},
 	});
 </script>
 
@@ -67,12 +68,12 @@ const end = (id: string) =>
 						Remove expiry
 					</button>
 				{/if}
-				<button type="button" class="btn" onclick={() => end(token.id)}>Revoke</button>
+				<button type="button" class="btn" onclick={() => end(token)}>Revoke</button>
 			</li>
 		{/each}
 	</ul>
 	<form onsubmit={make}>
-		<label>Token name <input class="input" required maxlength="100" bind:value={name}></label>
+		<label>Token name <input class="input" required maxlength="100" name="name" bind:value={name}></label>
 		<label
 			>Days
 			<input class="input" type="number" min="1" max="3650" placeholder="No expiry" bind:value={days}></label

@@ -1,7 +1,9 @@
 <script lang="ts">
 import { storeAccessToken } from "../../api/access-token.ts";
 import { accountApi } from "../../api/account-api.ts";
-import { ApiError } from "../../api/api-error.ts";
+import type { ApiError } from "../../api/api-error.ts";
+import { Attempt } from "../../api/attempt.svelte.ts";
+import { RestClient } from "../../api/rest-client.ts";
 import { joinPath } from "../../api/room-api.ts";
 import AccountForm from "../../features/account/account-form.svelte";
 import MailSent from "../../features/account/mail-sent.svelte";
@@ -18,7 +20,9 @@ let password = $state("");
 let needsCode = $state(router.query.has("totp"));
 let secondFactor = $state("");
 let mailed = $state(false);
-let problem = $state("");
+const attempt = new Attempt();
+const asGuest = new Attempt();
+const unlocking = new Attempt();
 let name = $state("");
 let token = $state("");
 let code = $state("");
@@ -38,32 +42,25 @@ async function send(): Promise<void> {
 	if (!needsCode) enter();
 }
 
-async function attempt(work: () => Promise<unknown>): Promise<void> {
-	problem = "";
-	try {
-		await work();
-	} catch (error) {
-		problem = ApiError.from(error).message;
-	}
-}
-
-const useProvider = () => attempt(async () => location.assign(await accountApi.provider("google", back)));
-const joinAsGuest = (event: SubmitEvent) => {
-	event.preventDefault();
-	return attempt(async () => {
-		await accountApi.guest(name.trim());
-		enter();
-	});
-};
+const useProvider = () => attempt.run(async () => location.assign(await accountApi.provider("google", back)));
+const joinAsGuest = () => asGuest.run(() => accountApi.guest(name.trim()).then(enter));
 const openRoom = (event: SubmitEvent) => {
 	event.preventDefault();
 	router.navigate(joinPath(code));
 };
-const useToken = (event: SubmitEvent) => {
-	event.preventDefault();
-	storeAccessToken(token.trim());
+
+/** Checks the token first, because a stored one takes precedence over every other sign-in. */
+async function useToken(): Promise<void> {
+	const typed = token.trim();
+	const invalid = new Error("This access token is wrong or has expired.");
+	// A header cannot contain other characters.
+	if (!/^[!-~]+$/.test(typed)) throw invalid;
+	await new RestClient(undefined, () => typed).request("/api/me").catch((error: ApiError) => {
+		throw error.status === 401 ? invalid : error;
+	});
+	storeAccessToken(typed);
 	enter();
-};
+}
 </script>
 
 {#if needsCode}
@@ -141,7 +138,7 @@ const useToken = (event: SubmitEvent) => {
 					Continue with {signInOptions.providerName}
 				</button>
 			{/if}
-			<Problem message={problem} />
+			<Problem message={attempt.problem} />
 			{#if signInOptions.canRegister}
 				<p><a href="/register{location.search}">Register</a> · <a href="/reset">Forgot your password?</a></p>
 			{:else}
@@ -186,17 +183,19 @@ const useToken = (event: SubmitEvent) => {
 							>
 							<button type="submit" class="btn" data-testid="guest">Join</button>
 						</form>
+						<Problem message={asGuest.problem} />
 					</details>
 				{/if}
 				<details>
 					<summary class="content-center touch-target">Use an access token</summary>
-					<form onsubmit={useToken}>
+					<form onsubmit={() => unlocking.run(useToken)}>
 						<label>
 							Access token
 							<input class="input" type="password" autocomplete="off" required bind:value={token}>
 						</label>
 						<button type="submit" class="btn" data-testid="unlock">Continue</button>
 					</form>
+					<Problem message={unlocking.problem} />
 				</details>
 				<a class="content-center touch-target text-link underline" href="/help">Help</a>
 			</div>
@@ -207,6 +206,7 @@ const useToken = (event: SubmitEvent) => {
 <style>
 .others {
 	display: grid;
+	grid-template-columns: minmax(0, 1fr);
 	gap: 8px;
 	width: min(100%, 420px);
 }
@@ -223,5 +223,10 @@ const useToken = (event: SubmitEvent) => {
 	display: grid;
 	gap: 4px;
 	flex: 1;
+	min-width: 0;
+}
+
+.others input {
+	width: 100%;
 }
 </style>

@@ -9,14 +9,10 @@ import { connectorLabel } from "./connector-label.ts";
 
 interface Props {
 	connector: SimulatorConnector;
-	/** One-word label of the pending action on this connector. */
-	busy: string | undefined;
-	/** Whether any action is pending in the connector's scenario. */
-	blocked: boolean;
 	onact: (action: ConnectorAction) => void;
 }
 
-const { connector, busy, blocked, onact }: Props = $props();
+const { connector, onact }: Props = $props();
 
 const words = $derived(connectorLabel(connector));
 const running = $derived(connector.control === "running");
@@ -35,14 +31,9 @@ const toggle = $derived(`${running ? "Pause" : start} ${connector.name}`);
 			>{connector.name}</a
 		>
 		<span class="text-muted text-note">
-			{#if busy}
-				{busy}
-				…
-			{:else}
-				<span style:color="var({words.token})" aria-hidden="true">{words.sign}</span>
-				{word(words.word)}
-				· {counted(connector.sensors, "sensor")}
-			{/if}
+			<span style:color="var({words.token})" aria-hidden="true">{words.sign}</span>
+			{word(words.word)}
+			· {counted(connector.sensors, "sensor")}
 		</span>
 	</div>
 	<button
@@ -50,7 +41,6 @@ const toggle = $derived(`${running ? "Pause" : start} ${connector.name}`);
 		class="btn btn-ghost btn-square size-9 text-soft phone:size-11"
 		aria-label={toggle}
 		title={toggle}
-		aria-disabled={blocked}
 		data-testid="toggle-connector-{connector.connector_id}"
 		onclick={() => onact(running ? "pause" : "start")}
 	>
@@ -65,7 +55,7 @@ const toggle = $derived(`${running ? "Pause" : start} ${connector.name}`);
 		class="btn btn-ghost btn-square size-9 text-soft phone:size-11"
 		aria-label="Stop {connector.name}"
 		title="Stop {connector.name}"
-		aria-disabled={blocked || connector.control === "stopped"}
+		aria-disabled={connector.control === "stopped"}
 		data-testid="stop-connector-{connector.connector_id}"
 		onclick={() => connector.control === "stopped" || onact("stop")}
 	>

@@ -11,8 +11,7 @@ export class EditorDraft {
 	name = $state("");
 	#text = $state("");
 	#saved = $state("");
-	#busy = $state<string | undefined>(undefined);
-	#error = $state.raw<ApiError | undefined>(undefined);
+	#problems = $state.raw<readonly ScenarioProblem[]>([]);
 	#summary = $state.raw<ScenarioSummary | undefined>(undefined);
 
 	constructor(name: string, text: string, api: SimulatorApi = simulatorApi) {
@@ -32,16 +31,6 @@ export class EditorDraft {
 		return this.#text !== this.#saved;
 	}
 
-	/** One-word label of the pending action, or `undefined`. */
-	get busy(): string | undefined {
-		return this.#busy;
-	}
-
-	/** Error of the last action. Its `problems` include line numbers. */
-	get error(): ApiError | undefined {
-		return this.#error;
-	}
-
 	/** Summary of what the scenario would create, available after successful validation. */
 	get summary(): ScenarioSummary | undefined {
 		return this.#summary;
@@ -49,14 +38,14 @@ export class EditorDraft {
 
 	/** Validation problems of the current text, with line numbers. */
 	get problems(): readonly ScenarioProblem[] {
-		return this.#error?.problems ?? [];
+		return this.#problems;
 	}
 
 	/** Replaces the text. */
 	write(text: string): void {
 		if (text === this.#text) return;
 		this.#text = text;
-		this.#error = undefined;
+		this.#problems = [];
 		this.#summary = undefined;
 	}
 
@@ -66,45 +55,25 @@ export class EditorDraft {
 	}
 
 	/** Validates the text on the server. */
-	validate(): Promise<boolean> {
-		return this.#act("Checking", async () => {
-			this.#summary = await this.#api.validate(this.#text);
-		});
+	async validate(): Promise<void> {
+		this.#summary = await this.#noteProblems(this.#api.validate(this.#text));
 	}
 
 	/** Saves the text under the draft's name. */
-	save(): Promise<boolean> {
-		return this.#act("Saving", () => this.#store());
-	}
-
-	/** Saves and runs the scenario. A running earlier version is stopped first. */
-	saveAndRun(running: boolean): Promise<boolean> {
-		return this.#act("Starting", async () => {
-			await this.#store();
-			if (running) await this.#api.stop(this.name);
-			await this.#api.start(this.name);
-		});
-	}
-
-	async #store(): Promise<void> {
+	async save(): Promise<void> {
 		const text = this.#text;
-		await this.#api.save(this.name, text);
+		await this.#noteProblems(this.#api.save(this.name, text));
 		this.#saved = text;
 	}
 
-	async #act(word: string, action: () => Promise<void>): Promise<boolean> {
-		if (this.#busy !== undefined) return false;
-		this.#busy = word;
-		this.#error = undefined;
+	async #noteProblems<T>(request: Promise<T>): Promise<T> {
+		this.#problems = [];
 		try {
-			await action();
-			return true;
+			return await request;
 		} catch (thrown) {
-			this.#error = ApiError.from(thrown);
+			this.#problems = ApiError.from(thrown).problems;
 			this.#summary = undefined;
-			return false;
-		} finally {
-			this.#busy = undefined;
+			throw thrown;
 		}
 	}
 }

@@ -1,4 +1,5 @@
 <script lang="ts">
+import type { Attempt } from "../../api/attempt.svelte.ts";
 import type { ConnectorAction, SimulatorScenario } from "../../api/simulator-api.ts";
 import { SPEEDS } from "../../stores/clock/speeds.ts";
 import { counted } from "../../text/counted.ts";
@@ -12,11 +13,11 @@ interface Props {
 	/** A running scenario. */
 	scenario: SimulatorScenario;
 	board: SimulatorBoard;
+	attempt: Attempt;
 }
 
-const { scenario, board }: Props = $props();
+const { scenario, board, attempt }: Props = $props();
 
-const busy = $derived(board.busy(scenario.name));
 const apart = $derived(inactiveConnectorsText(scenario.connectors));
 // The current speed may not be one of the presets.
 const speeds = $derived([...new Set([...SPEEDS, scenario.speed])].sort((a, b) => a - b));
@@ -26,21 +27,18 @@ let used = $state<string | undefined>(undefined);
 const announcement = $derived.by(() => {
 	const connector = scenario.connectors.find(({ connector_id }) => connector_id === used);
 	if (connector === undefined) return "";
-	return `${connector.name}: ${busy?.connectorId === used ? busy?.word : word(connectorLabel(connector).word)}`;
+	return `${connector.name}: ${word(connectorLabel(connector).word)}`;
 });
-
-let select: HTMLSelectElement | undefined = $state();
 
 function act(connectorId: string, action: ConnectorAction): void {
 	used = connectorId;
-	void board.connector(scenario.name, connectorId, action);
+	void attempt.run(() => board.change((api) => api.connector(scenario.name, connectorId, action)));
 }
 
-async function setSpeed(event: Event & { currentTarget: HTMLSelectElement }): Promise<void> {
-	await board.setSpeed(scenario.name, Number(event.currentTarget.value));
-	// Show the actual speed, even if the change was rejected.
-	if (select !== undefined) select.value = String(scenario.speed);
-}
+const setSpeed = (speed: number) =>
+	attempt.run(() => board.change((api) => api.setSpeed(scenario.name, speed)), {
+		previous: String(scenario.speed),
+	});
 </script>
 
 <details class="controls">
@@ -54,12 +52,11 @@ async function setSpeed(event: Event & { currentTarget: HTMLSelectElement }): Pr
 		<label class="hstack gap-2.5 text-soft text-sm">
 			Speed
 			<select
-				bind:this={select}
 				class="select"
 				value={String(scenario.speed)}
 				aria-describedby="speed-{scenario.name}"
 				data-testid="speed-{scenario.name}"
-				onchange={setSpeed}
+				onchange={({ currentTarget }) => setSpeed(Number(currentTarget.value))}
 			>
 				{#each speeds as speed (speed)}
 					<option value={String(speed)}>{speedText(speed)}</option>
@@ -67,7 +64,7 @@ async function setSpeed(event: Event & { currentTarget: HTMLSelectElement }): Pr
 			</select>
 		</label>
 		<p id="speed-{scenario.name}" role="status">
-			{busy?.part === "speed" ? `${busy.word} …` : speedDescription(scenario.speed)}
+			{speedDescription(scenario.speed)}
 		</p>
 	</div>
 	<ul
@@ -75,12 +72,7 @@ async function setSpeed(event: Event & { currentTarget: HTMLSelectElement }): Pr
 		aria-label="Connectors of {scenario.title || scenario.name}"
 	>
 		{#each scenario.connectors as connector (connector.connector_id)}
-			<ConnectorRow
-				{connector}
-				busy={busy?.connectorId === connector.connector_id ? busy.word : undefined}
-				blocked={busy !== undefined}
-				onact={(action) => act(connector.connector_id, action)}
-			/>
+			<ConnectorRow {connector} onact={(action) => act(connector.connector_id, action)} />
 		{/each}
 	</ul>
 	<span class="hint" role="status">{announcement}</span>

@@ -3,6 +3,7 @@ import CirclePause from "@lucide/svelte/icons/circle-pause";
 import CirclePlay from "@lucide/svelte/icons/circle-play";
 import CircleStop from "@lucide/svelte/icons/circle-stop";
 import Code from "@lucide/svelte/icons/code";
+import { Attempt } from "../../api/attempt.svelte.ts";
 import type { SimulatorScenario } from "../../api/simulator-api.ts";
 import { person } from "../../stores/account/me.svelte.ts";
 import { pulse } from "../../stores/pulse.svelte.ts";
@@ -28,8 +29,7 @@ const { scenario, board, suggested = false }: Props = $props();
 /** Texts of built-in scenarios are translated. Texts of custom scenarios are not. */
 const translate = $derived(scenario.source === "custom" ? (text: string) => text : word);
 const title = $derived(translate(scenario.title || scenario.name));
-const busy = $derived(board.busy(scenario.name));
-const failure = $derived(board.failure(scenario.name));
+const attempt = new Attempt();
 const count = $derived(counted(scenario.sensors, "sensor"));
 const since = $derived(scenario.started_at === null ? Number.NaN : new Date(scenario.started_at).getTime());
 const words = $derived.by(() => {
@@ -43,13 +43,8 @@ const canPause = $derived(
 	scenario.running && (scenario.paused || scenario.connectors.some(({ control }) => control === "running")),
 );
 
-function run(): void {
-	void (scenario.running ? board.stop(scenario.name) : board.start(scenario.name));
-}
-
-function pause(): void {
-	void (scenario.paused ? board.resume(scenario.name) : board.pause(scenario.name));
-}
+const act = (action: "start" | "stop" | "pause" | "resume") =>
+	attempt.run(() => board.change((api) => api[action](scenario.name)));
 </script>
 
 <article
@@ -75,27 +70,24 @@ function pause(): void {
 		{/if}
 	</p>
 	{#if person.isOperator && scenario.running && scenario.connectors.length > 0}
-		<RunControls {scenario} {board} />
+		<RunControls {scenario} {board} {attempt} />
 	{/if}
-	{#if failure}
-		<Problem message="▲ {failure.message}" />
-	{/if}
+	<Problem message={attempt.problem} />
 	{#if person.isOperator}
 		<div class="actions flex flex-wrap gap-2 mt-auto pt-1.5">
 			{#if canPause}
 				<button
 					type="button"
 					class="btn"
-					aria-disabled={busy !== undefined}
 					data-testid="pause-{scenario.name}"
-					onclick={pause}
+					onclick={() => act(scenario.paused ? "resume" : "pause")}
 				>
 					{#if scenario.paused}
 						<CirclePlay size={18} aria-hidden="true" />
 					{:else}
 						<CirclePause size={18} aria-hidden="true" />
 					{/if}
-					{busy?.part === "pause" ? busy.word : scenario.paused ? "Resume" : "Pause"}
+					{scenario.paused ? "Resume" : "Pause"}
 					<span class="hint">{title}</span>
 				</button>
 			{/if}
@@ -103,16 +95,15 @@ function pause(): void {
 				type="button"
 				class="btn"
 				class:btn-primary={suggested}
-				aria-disabled={busy !== undefined}
 				data-testid="{scenario.running ? "stop" : "start"}-{scenario.name}"
-				onclick={run}
+				onclick={() => act(scenario.running ? "stop" : "start")}
 			>
 				{#if scenario.running}
 					<CircleStop size={18} aria-hidden="true" />
 				{:else}
 					<CirclePlay size={18} aria-hidden="true" />
 				{/if}
-				{busy?.part === "run" ? busy.word : scenario.running ? "Stop" : "Start"}
+				{scenario.running ? "Stop" : "Start"}
 				<span class="hint">{title}</span>
 			</button>
 			<a class="btn btn-ghost" href="/simulator?edit={encodeURIComponent(scenario.name)}">
@@ -130,11 +121,6 @@ function pause(): void {
 
 .state.on span {
 	color: var(--ok);
-}
-
-.actions .btn[aria-disabled="true"] {
-	opacity: 0.6;
-	cursor: default;
 }
 
 @media (max-width: 760px) {

@@ -2,9 +2,9 @@
 import Check from "@lucide/svelte/icons/check";
 import Trash2 from "@lucide/svelte/icons/trash-2";
 import { tick } from "svelte";
+import { Attempt } from "../../api/attempt.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import Problem from "../../ui/problem.svelte";
-import DeleteDialog from "./delete-dialog.svelte";
 import type { EditorDraft } from "./editor-draft.svelte.ts";
 import { scenarioNameProblem } from "./scenario-name.ts";
 import type { SimulatorBoard } from "./simulator-board.svelte.ts";
@@ -20,7 +20,7 @@ interface Props {
 const { draft, board, copyOf }: Props = $props();
 
 let area: YamlArea;
-let asking = $state(false);
+const attempt = new Attempt();
 let done = $state("");
 
 const readyMade = $derived(
@@ -28,33 +28,51 @@ const readyMade = $derived(
 );
 const nameProblem = $derived(scenarioNameProblem(draft.name, readyMade));
 const own = $derived(board.scenarios.find((each) => each.name === draft.name && each.source === "custom"));
-const blocked = $derived(draft.busy !== undefined || nameProblem !== undefined);
+const blocked = $derived(nameProblem !== undefined);
 
 const problemCount = (count: number): string =>
 	count === 1 ? "1 error found in the scenario." : `${count} errors found in the scenario.`;
 
-async function save(): Promise<void> {
+/** Saves the draft and then calls `next`. It asks first if another scenario has the draft's name. */
+function save(next: () => Promise<void>): Promise<void> {
+	const question = {
+		title: `Replace “${draft.name}”?`,
+		loss: "Another scenario has this name. Its text is permanently replaced with this one.",
+		action: "Replace",
+	};
 	done = "";
-	if (!(await draft.save())) return;
+	return attempt.run(() => draft.save().then(next), {
+		question: own && own.name !== router.query.get("edit") ? question : undefined,
+	});
+}
+
+async function stay(): Promise<void> {
 	done = `Saved as “${draft.name}”.`;
 	await board.refresh();
 	router.setQuery({ edit: draft.name });
 }
 
-async function run(): Promise<void> {
-	done = "";
-	if (!(await draft.saveAndRun(own?.running ?? false))) return;
-	await board.refresh();
-	router.navigate("/simulator");
-}
-
-async function remove(): Promise<void> {
-	asking = false;
-	if (!(await board.remove(draft.name))) return;
+/** Stops the saved scenario if it is running, and leaves the editor after `request`. */
+async function leaveAfter(request: "start" | "remove"): Promise<void> {
+	await board.change(async (api) => {
+		if (own?.running) await api.stop(draft.name);
+		await api[request](draft.name);
+	});
 	draft.revert();
 	await tick();
 	router.navigate("/simulator");
 }
+
+const remove = () =>
+	attempt.run(() => leaveAfter("remove"), {
+		question: {
+			title: `Delete “${draft.name}”?`,
+			loss: own?.running
+				? "The running scenario is stopped and permanently deleted. Its recorded data is kept."
+				: "The scenario is permanently deleted. Its recorded data is kept.",
+			action: "Delete",
+		},
+	});
 </script>
 
 <section class="page" aria-label="Scenario editor">
@@ -88,7 +106,10 @@ async function remove(): Promise<void> {
 				text={draft.text}
 				problems={draft.problems}
 				describedBy="scenario-verdict"
-				onchange={(text) => draft.write(text)}
+				onchange={(text) => {
+					attempt.clear();
+					draft.write(text);
+				}}
 			/>
 		</div>
 		<div class="side grid content-start gap-3.5 pt-6">
@@ -97,56 +118,65 @@ async function remove(): Promise<void> {
 					type="button"
 					class="btn btn-primary"
 					disabled={blocked}
-					onclick={run}
+					onclick={() => save(() => leaveAfter("start"))}
 					data-testid="scenario-run"
 				>
 					Save and run
 				</button>
-				<button type="button" class="btn" disabled={blocked} onclick={save} data-testid="scenario-save">
+				<button
+					type="button"
+					class="btn"
+					disabled={blocked}
+					onclick={() => save(stay)}
+					data-testid="scenario-save"
+				>
 					Save
 				</button>
 				<button
 					type="button"
 					class="btn"
-					disabled={draft.busy !== undefined}
-					onclick={() => draft.validate()}
+					onclick={() => attempt.run(() => draft.validate())}
 					data-testid="scenario-validate"
 				>
 					<Check size={18} aria-hidden="true" />Check
 				</button>
 				{#if draft.dirty}
-					<button type="button" class="btn" onclick={() => draft.revert()} data-testid="scenario-revert">
+					<button
+						type="button"
+						class="btn"
+						onclick={() => {
+							attempt.clear();
+							draft.revert();
+						}}
+						data-testid="scenario-revert"
+					>
 						Undo all changes
 					</button>
 				{/if}
 				<a class="btn btn-ghost" href="/simulator">Back to the scenarios</a>
 			</div>
 			<div id="scenario-verdict" class="card-surface verdict" role="status" data-testid="scenario-verdict">
-				{#if draft.busy}
-					<p>{draft.busy} …</p>
-				{:else if draft.error}
-					<p class="text-crit">
-						▲ {draft.problems.length === 0 ? draft.error.message : problemCount(draft.problems.length)}
-					</p>
-					{#if draft.problems.length > 0}
-						<ol>
-							{#each draft.problems as problem, index (index)}
-								<li>
-									<button
-										type="button"
-										class="grid gap-0.5 w-full p-2 rounded-lg bg-surface-2 text-left"
-										onclick={() => area.goTo(problem.line, problem.column)}
-									>
-										<b class="text-crit font-semibold">Line {problem.line}:{problem.column}</b>
-										<span>{problem.message}</span>
-										{#if problem.path}
-											<code>{problem.path}</code>
-										{/if}
-									</button>
-								</li>
-							{/each}
-						</ol>
-					{/if}
+				{#if draft.problems.length > 0}
+					<p class="text-crit">▲ {problemCount(draft.problems.length)}</p>
+					<ol>
+						{#each draft.problems as problem, index (index)}
+							<li>
+								<button
+									type="button"
+									class="grid gap-0.5 w-full p-2 rounded-lg bg-surface-2 text-left"
+									onclick={() => area.goTo(problem.line, problem.column)}
+								>
+									<b class="text-crit font-semibold">Line {problem.line}:{problem.column}</b>
+									<span lang="en">{problem.message}</span>
+									{#if problem.path}
+										<code>{problem.path}</code>
+									{/if}
+								</button>
+							</li>
+						{/each}
+					</ol>
+				{:else if attempt.problem}
+					<Problem message={attempt.problem} />
 				{:else if draft.summary}
 					<p class="text-ok font-semibold">✓ Valid</p>
 					<p>
@@ -161,14 +191,11 @@ async function remove(): Promise<void> {
 					</p>
 				{/if}
 			</div>
-			{#if board.failure(draft.name)}
-				<Problem message="▲ {board.failure(draft.name)?.message}" />
-			{/if}
 			{#if own}
 				<button
 					type="button"
 					class="btn btn-ghost delete justify-self-start text-crit"
-					onclick={() => (asking = true)}
+					onclick={remove}
 					data-testid="scenario-delete"
 				>
 					<Trash2 size={18} aria-hidden="true" />Delete this scenario
@@ -177,15 +204,6 @@ async function remove(): Promise<void> {
 		</div>
 	</div>
 </section>
-
-{#if asking}
-	<DeleteDialog
-		name={draft.name}
-		running={own?.running ?? false}
-		onkeep={() => (asking = false)}
-		ondelete={remove}
-	/>
-{/if}
 
 <style>
 code {

@@ -1,10 +1,5 @@
 import { ApiError } from "../../api/api-error.ts";
-import {
-	type ConnectorAction,
-	type SimulatorApi,
-	type SimulatorScenario,
-	simulatorApi,
-} from "../../api/simulator-api.ts";
+import { type SimulatorApi, type SimulatorScenario, simulatorApi } from "../../api/simulator-api.ts";
 import { isSettling } from "./connector-label.ts";
 
 /** Polling interval in ms. Other users may also start and stop scenarios. */
@@ -12,25 +7,13 @@ const REFRESH_MS = 4_000;
 /** Polling interval in ms while a connector is connecting. */
 const SETTLING_MS = 1_000;
 
-/** A pending action on a scenario. */
-export interface Busy {
-	/** The control that triggered the action. */
-	readonly part: "run" | "pause" | "speed" | "delete" | "connector";
-	/** ID of the affected connector. */
-	readonly connectorId?: string;
-	/** Progress label, such as "Starting". */
-	readonly word: string;
-}
-
-/** State of the simulator page: scenarios, pending actions and failures. */
+/** The scenarios of the simulator page. */
 export class SimulatorBoard {
 	readonly #api: SimulatorApi;
 	#scenarios = $state.raw<readonly SimulatorScenario[]>([]);
 	#enabled = $state(true);
 	#loaded = $state(false);
 	#error = $state.raw<ApiError | undefined>(undefined);
-	#busy = $state.raw<ReadonlyMap<string, Busy>>(new Map());
-	#failed = $state.raw<ReadonlyMap<string, ApiError>>(new Map());
 	#readings = 0;
 
 	constructor(api: SimulatorApi = simulatorApi) {
@@ -55,16 +38,6 @@ export class SimulatorBoard {
 	/** Error of the last poll. The next successful poll clears it. */
 	get error(): ApiError | undefined {
 		return this.#error;
-	}
-
-	/** Returns the pending action on a scenario. There is at most one at a time. */
-	busy(name: string): Busy | undefined {
-		return this.#busy.get(name);
-	}
-
-	/** Returns the error of the last action on a scenario. */
-	failure(name: string): ApiError | undefined {
-		return this.#failed.get(name);
 	}
 
 	/** Starts polling immediately and returns a function that stops it. */
@@ -97,65 +70,14 @@ export class SimulatorBoard {
 		}
 	}
 
-	/** Starts a scenario. A failure is stored for display on its card. */
-	start(name: string): Promise<boolean> {
-		return this.#act(name, { part: "run", word: "Starting" }, () => this.#api.start(name));
-	}
-
-	/** Stops a scenario. A failure is stored for display on its card. */
-	stop(name: string): Promise<boolean> {
-		return this.#act(name, { part: "run", word: "Stopping" }, () => this.#api.stop(name));
-	}
-
-	/** Pauses sending for all devices of a running scenario. */
-	pause(name: string): Promise<boolean> {
-		return this.#act(name, { part: "pause", word: "Pausing" }, () => this.#api.pause(name));
-	}
-
-	/** Resumes sending for paused devices. */
-	resume(name: string): Promise<boolean> {
-		return this.#act(name, { part: "pause", word: "Resuming" }, () => this.#api.resume(name));
-	}
-
-	/** Sets the speed of the signals relative to real time. */
-	setSpeed(name: string, speed: number): Promise<boolean> {
-		return this.#act(name, { part: "speed", word: "Changing" }, () => this.#api.setSpeed(name, speed));
-	}
-
-	/** Starts, pauses or stops one connector. */
-	connector(name: string, connectorId: string, action: ConnectorAction): Promise<boolean> {
-		const word = { start: "starting", pause: "pausing", stop: "stopping" }[action];
-		return this.#act(name, { part: "connector", connectorId, word }, () =>
-			this.#api.connector(name, connectorId, action),
-		);
-	}
-
-	/** Deletes a custom scenario; a running one is stopped first. */
-	remove(name: string): Promise<boolean> {
-		return this.#act(name, { part: "delete", word: "Deleting" }, async () => {
-			if (this.#scenarios.some((each) => each.name === name && each.running)) await this.#api.stop(name);
-			await this.#api.remove(name);
-		});
+	/** Sends a request that changes a scenario, and then refreshes the state. */
+	async change(request: (api: SimulatorApi) => Promise<unknown>): Promise<void> {
+		await request(this.#api);
+		await this.refresh();
 	}
 
 	get #settling(): boolean {
 		return this.#scenarios.some((scenario) => scenario.connectors.some(isSettling));
-	}
-
-	async #act(name: string, busy: Busy, action: () => Promise<unknown>): Promise<boolean> {
-		if (this.#busy.has(name)) return false;
-		this.#busy = new Map(this.#busy).set(name, busy);
-		this.#failed = without(this.#failed, name);
-		try {
-			await action();
-			await this.refresh();
-			return true;
-		} catch (thrown) {
-			this.#failed = new Map(this.#failed).set(name, ApiError.from(thrown));
-			return false;
-		} finally {
-			this.#busy = without(this.#busy, name);
-		}
 	}
 }
 
@@ -163,10 +85,4 @@ function inOrder(scenarios: readonly SimulatorScenario[]): SimulatorScenario[] {
 	return [...scenarios].sort(
 		(a, b) => Number(b.running) - Number(a.running) || a.title.localeCompare(b.title, "en"),
 	);
-}
-
-function without<V>(map: ReadonlyMap<string, V>, key: string): ReadonlyMap<string, V> {
-	const copy = new Map(map);
-	copy.delete(key);
-	return copy;
 }

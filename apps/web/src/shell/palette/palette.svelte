@@ -1,4 +1,5 @@
 <script lang="ts">
+import { untrack } from "svelte";
 import { ApiError } from "../../api/api-error.ts";
 import { rest } from "../../api/rest-client.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
@@ -15,6 +16,10 @@ let text = $state("");
 let found = $state.raw<readonly PaletteItem[]>([]);
 let problem = $state("");
 let at = $state(0);
+/** The query to which `found` belongs. */
+let foundFor = $state("");
+/** Whether Enter was pressed before the results had arrived. */
+let isEntered = $state(false);
 
 const own = $derived(
 	ownItems().map((item) => ({ ...item, title: word(item.title), detail: word(item.detail) })),
@@ -37,6 +42,7 @@ const items = $derived([
 	...matching(own, text),
 	...matching(topics, text),
 ]);
+const isCurrent = $derived(foundFor === text.trim());
 const active = $derived(items[Math.min(at, items.length - 1)]);
 
 $effect(() => dialog?.showModal());
@@ -46,8 +52,9 @@ $effect(() => void saved.value?.savedViews.refresh());
 $effect(() => {
 	const term = text.trim();
 	at = 0;
+	isEntered = false;
 	if (term === "") {
-		found = [];
+		[found, foundFor] = [[], ""];
 		return;
 	}
 	const controller = new AbortController();
@@ -56,11 +63,13 @@ $effect(() => {
 			signal: controller.signal,
 		})
 		.then(({ results }) => {
-			found = results.map(foundItem);
+			[found, foundFor] = [results.map(foundItem), term];
 			problem = "";
 		})
 		.catch((error: unknown) => {
-			if (!controller.signal.aborted) problem = ApiError.from(error).message;
+			if (controller.signal.aborted) return;
+			[found, foundFor] = [[], term];
+			problem = ApiError.from(error).message;
 		});
 	return () => controller.abort();
 });
@@ -68,6 +77,12 @@ $effect(() => {
 $effect(() => {
 	if (active)
 		document.getElementById(`palette-${items.indexOf(active)}`)?.scrollIntoView({ block: "nearest" });
+});
+
+$effect(() => {
+	if (!isEntered || !isCurrent) return;
+	isEntered = false;
+	untrack(() => choose(active));
 });
 
 let isDone = false;
@@ -94,7 +109,7 @@ function onkeydown(event: KeyboardEvent): void {
 	const last = items.length - 1;
 	if (event.key === "ArrowDown") at = at >= last ? 0 : at + 1;
 	else if (event.key === "ArrowUp") at = at <= 0 ? last : at - 1;
-	else if (event.key === "Enter") choose(active);
+	else if (event.key === "Enter") isEntered = true;
 	else return;
 	event.preventDefault();
 }

@@ -40,7 +40,7 @@ class Favorites {
 		}
 	}
 
-	/** Toggles a favourite optimistically, and reverts if the server rejects the change. */
+	/** Toggles a favourite optimistically, and reverts and throws if the server rejects the change. */
 	async toggle(sensorId: string): Promise<void> {
 		const before = this.#ids;
 		const isStarred = before.has(sensorId);
@@ -50,8 +50,9 @@ class Favorites {
 		this.#ids = after;
 		try {
 			await rest.request(`${PATH}/${encodeURIComponent(sensorId)}`, { method: isStarred ? "DELETE" : "PUT" });
-		} catch {
+		} catch (error) {
 			this.#ids = before;
+			throw error;
 		}
 	}
 }

@@ -1,3 +1,4 @@
+import { storeAccessToken } from "../../api/access-token.ts";
 import { accountApi, type Me } from "../../api/account-api.ts";
 import { ApiError } from "../../api/api-error.ts";
 import { deviceStorage } from "../../api/browser-storage.ts";
@@ -60,8 +61,10 @@ class Person {
 			if (request !== this.#requestCount) return;
 			// The connection banner reports errors other than 401.
 			this.#isUnknown = error instanceof ApiError && error.status === 401;
-			if (this.#isUnknown) this.forget();
-			else this.#recall();
+			if (!this.#isUnknown) return this.#recall();
+			this.forget();
+			// A rejected token would take precedence over the next sign-in.
+			storeAccessToken(null);
 		}
 	}
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { word } from "../../text/word.ts";
 import { currentTrigger } from "./trigger.ts";
 
 interface Props {
@@ -38,7 +39,8 @@ function reply(isConfirmed: boolean): void {
 		<div class="modal-action mt-2 flex-wrap">
 			<button type="button" class="btn" onclick={() => reply(false)}>Cancel</button>
 			<button type="button" class="btn btn-error h-auto" data-testid="confirm" onclick={() => reply(true)}>
-				{action}
+				<!-- The build does not translate "Delete" in a script, where it may name a key. -->
+				{word(action)}
 			</button>
 		</div>
 	</div>

@@ -55,7 +55,8 @@ export function currentTrigger(): Trigger {
 
 /** Marks a button as busy, and returns a function that ends this. `disabled` would take away the keyboard focus. */
 export function markBusy(button: Element | undefined): () => void {
-	const names = ["aria-busy", "aria-disabled"];
+	// An attribute that the component sets stays its own.
+	const names = ["aria-busy", "aria-disabled"].filter((name) => !button?.hasAttribute(name));
 	for (const name of names) button?.setAttribute(name, "true");
 	return () => {
 		for (const name of names) button?.removeAttribute(name);

@@ -7,6 +7,7 @@ import { catalogued } from "../../../charts/readout/primary-attribute.ts";
 import { isRecording } from "../../../charts/trend/data/is-recording.ts";
 import { asTyped, fromTyped } from "../../../text/shown-unit.ts";
 import { word } from "../../../text/word.ts";
+import { invalidWith } from "../../../ui/action/field-problems.ts";
 import Problem from "../../../ui/problem.svelte";
 import AlarmPreview from "./alarm-preview.svelte";
 import { exactDuration, STATES, scaleOf } from "./alarm-text.ts";
@@ -101,8 +102,7 @@ function silenceHint(): string {
 }
 
 const attempt = new Attempt();
-const save = (event: SubmitEvent) => {
-	event.preventDefault();
+async function save(): Promise<void> {
 	if (globalThis.Notification?.permission === "default") void Notification.requestPermission();
 	const time_zone = old?.quiet?.time_zone ?? Intl.DateTimeFormat().resolvedOptions().timeZone;
 	const settings = {
@@ -120,15 +120,14 @@ const save = (event: SubmitEvent) => {
 		...webhook.settings,
 		quiet: from && to ? { from, to, time_zone } : null,
 	};
-	const send = () =>
-		old
-			? thresholdApi.change(old.id, settings)
-			: thresholdApi.set({ sensor_id: props.sensorId, attribute_id, ...settings });
-	return attempt.run(async () => props.saved((await send()).threshold));
-};
+	const request = old
+		? thresholdApi.change(old.id, settings)
+		: thresholdApi.set({ sensor_id: props.sensorId, attribute_id, ...settings });
+	await props.saved((await request).threshold);
+}
 </script>
 
-<form onsubmit={save}>
+<form onsubmit={() => attempt.run(save)}>
 	{#if states}
 		<label class="field">
 			<span>When it is</span>
@@ -142,11 +141,25 @@ const save = (event: SubmitEvent) => {
 		<div class="pair">
 			<label class="field">
 				Above {shown.unit && `(${shown.unit})`}
-				<input class="input" type="number" step="any" bind:value={above} data-testid="threshold-above">
+				<input
+					class="input"
+					type="number"
+					step="any"
+					name="above"
+					bind:value={above}
+					data-testid="threshold-above"
+				>
 			</label>
 			<label class="field">
 				{isBattery ? "Low battery: below" : "Below"} {shown.unit && `(${shown.unit})`}
-				<input class="input" type="number" step="any" bind:value={below} data-testid="threshold-below">
+				<input
+					class="input"
+					type="number"
+					step="any"
+					name="below"
+					bind:value={below}
+					data-testid="threshold-below"
+				>
 			</label>
 		</div>
 	{/if}
@@ -161,14 +174,27 @@ const save = (event: SubmitEvent) => {
 	{#if states || isNumber}
 		<label class="field">
 			For at least (seconds)
-			<input class="input" type="number" min="0" max="86400" placeholder="Optional" bind:value={for_s}>
+			<input
+				class="input"
+				type="number"
+				min="0"
+				max="86400"
+				placeholder="Optional"
+				name="for_s"
+				bind:value={for_s}
+			>
 		</label>
 	{/if}
 	<label class="check"
 		><input
 			type="checkbox"
 			class="checkbox"
-			required={!hasLimit && stopped_arriving === "never"}
+			{@attach invalidWith(
+				!hasLimit &&
+					!offline &&
+					stopped_arriving === "never" &&
+					"Enter a limit, or choose another reason for an alarm.",
+			)}
 			bind:checked={offline}
 		>
 		When the sensor goes offline</label
@@ -186,7 +212,16 @@ const save = (event: SubmitEvent) => {
 	{#if stopped_arriving === "fixed"}
 		<label class="field">
 			<span>Minutes without data</span>
-			<input class="input" type="number" step="any" min="0.01" max="43200" required bind:value={noDataMin}>
+			<input
+				class="input"
+				type="number"
+				step="any"
+				min="0.01"
+				max="43200"
+				required
+				name="no_data_s"
+				bind:value={noDataMin}
+			>
 		</label>
 	{/if}
 	<small
@@ -219,7 +254,16 @@ const save = (event: SubmitEvent) => {
 		</div>
 		<label class="field">
 			Minutes between notifications
-			<input class="input" type="number" step="any" min="0" max="1440" required bind:value={pauseMin}>
+			<input
+				class="input"
+				type="number"
+				step="any"
+				min="0"
+				max="1440"
+				required
+				name="pause_s"
+				bind:value={pauseMin}
+			>
 		</label>
 		{#if isNumber}
 			<label class="field">
@@ -230,6 +274,7 @@ const save = (event: SubmitEvent) => {
 					step="any"
 					min="0"
 					placeholder="up to 2 % of the threshold"
+					name="margin"
 					bind:value={margin}
 				>
 			</label>

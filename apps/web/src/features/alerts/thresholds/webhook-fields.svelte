@@ -26,7 +26,7 @@ const values = $derived({
 <div class="grid grid-cols-1 gap-2.5 mt-2.5">
 	<label class="field">
 		Webhook URL
-		<input class="input" type="url" placeholder="https://…" bind:value={draft.url}>
+		<input class="input" type="url" name="webhook" placeholder="https://…" bind:value={draft.url}>
 	</label>
 	<label class="field">
 		<span>Webhook format</span>

@@ -37,9 +37,8 @@ $effect(() => {
 	if (isOpen) at = Math.round(viewClock.end());
 });
 
-const save = (event: SubmitEvent, close: () => void) => {
-	event.preventDefault();
-	return attempt.run(async () => {
+const save = (close: () => void) =>
+	attempt.run(async () => {
 		const words = text.trim();
 		await live.annotations.add({
 			type: duration > 0 ? "highlight" : words === "" ? "marker" : "note",
@@ -51,12 +50,11 @@ const save = (event: SubmitEvent, close: () => void) => {
 		text = "";
 		close();
 	});
-};
 </script>
 
 <DialogButton label="Annotate this moment" icon={Flag} text="Annotate" testid="mark" bind:isOpen>
 	{#snippet children(close)}
-		<form onsubmit={(event) => save(event, close)}>
+		<form onsubmit={() => save(close)}>
 			<h2>Annotate {clockTime(at)}</h2>
 			<label class="field">
 				Description

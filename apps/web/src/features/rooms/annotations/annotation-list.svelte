@@ -1,15 +1,17 @@
 <script lang="ts">
 import X from "@lucide/svelte/icons/x";
 import type { Annotation } from "@sensocto/protocol";
+import { Attempt } from "../../../api/attempt.svelte.ts";
 import { momentText } from "../../../charts/trend/time-text.ts";
 import { authorText } from "../../../text/author-text.ts";
+import Problem from "../../../ui/problem.svelte";
 
 interface Props {
 	annotations: readonly Annotation[];
 	/** Server time in ms. */
 	now: number;
 	mayRemove: (annotation: Annotation) => boolean;
-	remove: (id: string) => void;
+	remove: (id: string) => Promise<unknown>;
 	/** Returns the page that shows an annotation's signals, if there is one. */
 	hrefOf?: (annotation: Annotation) => string | undefined;
 	/** Shows the signals of any other annotation. Absent on a page without signals. */
@@ -23,8 +25,18 @@ const { annotations, now, mayRemove, remove, hrefOf, select, withoutSignals }: P
 /** Annotations are paginated because a thousand rows are slow on a phone. */
 const PAGE_SIZE = 50;
 
+const attempt = new Attempt();
 let listed = $state(PAGE_SIZE);
 const newest = $derived(annotations.toSorted((a, b) => b.at - a.at));
+
+const askToRemove = ({ data, id }: Annotation) =>
+	attempt.run(() => remove(id), {
+		question: {
+			title: data.text ? `Remove “${data.text}”?` : "Remove this annotation?",
+			loss: "The annotation is deleted for everyone, and cannot be restored.",
+			action: "Remove",
+		},
+	});
 </script>
 
 {#snippet words(data: Annotation["data"], at: number, author: string)}
@@ -50,7 +62,11 @@ const newest = $derived(annotations.toSorted((a, b) => b.at - a.at));
 				<small>{audience === "hosts" ? "Hosts only" : "Only me"}</small>
 			{/if}
 			{#if mayRemove(annotation)}
-				<button type="button" aria-label="Remove {data.text ?? "this annotation"}" onclick={() => remove(id)}>
+				<button
+					type="button"
+					aria-label="Remove {data.text ?? "this annotation"}"
+					onclick={() => askToRemove(annotation)}
+				>
 					<X size={15} />
 				</button>
 			{/if}
@@ -65,6 +81,7 @@ const newest = $derived(annotations.toSorted((a, b) => b.at - a.at));
 		</li>
 	{/if}
 </ul>
+<Problem message={attempt.problem} />
 
 <style>
 button {

@@ -48,8 +48,6 @@ async function compare(id: string, at: number): Promise<void> {
 	const to = new Date(Math.min(now, at + AROUND_MS)).toISOString();
 	router.navigate(timeRangeHref({ from, to, sensors }, find, now));
 }
-
-const remove = (id: string) => attempt.run(() => live.annotations.remove(id));
 </script>
 
 {#if annotations.length > 0 || isSaved === false}
@@ -73,7 +71,7 @@ const remove = (id: string) => attempt.run(() => live.annotations.remove(id));
 		<AnnotationList
 			{annotations}
 			{now}
-			{remove}
+			remove={(id) => live.annotations.remove(id)}
 			{withoutSignals}
 			mayRemove={({ author, sensor_id }) => author.id === self.me?.id || mayChange || isOwn(sensor_id)}
 			hrefOf={({ at, sensor_id }) =>

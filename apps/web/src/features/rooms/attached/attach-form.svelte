@@ -18,19 +18,14 @@ const { roomId, recordings, attached, close }: Props = $props();
 
 const attempt = new Attempt();
 let chosen = $state(untrack(() => recordings[0]!.id));
-let isBusy = $state(false);
 
-async function attach(event: SubmitEvent): Promise<void> {
-	event.preventDefault();
-	isBusy = true;
-	await attempt.run(async () => {
+const attach = (): Promise<void> =>
+	attempt.run(async () => {
 		const created = await recordings.find(({ id }) => id === chosen)?.record?.();
 		await attachedApi.attach(roomId, created ?? chosen);
 		close();
 		attached();
 	});
-	isBusy = false;
-}
 </script>
 
 <form onsubmit={attach}>
@@ -57,8 +52,8 @@ async function attach(event: SubmitEvent): Promise<void> {
 	<b>Copies on other servers, downloads and imports cannot be taken back.</b>
 	<Problem message={attempt.problem} />
 	<div class="flex flex-wrap gap-2.5">
-		<button type="submit" class="btn btn-primary" disabled={isBusy}>
-			{isBusy ? "Attaching …" : "Attach"}
+		<button type="submit" class="btn btn-primary">
+			{attempt.isBusy ? "Attaching …" : "Attach"}
 		</button>
 		<button type="button" class="btn" onclick={close}>Cancel</button>
 	</div>

@@ -24,22 +24,21 @@ const { roomId, recording, removed }: Props = $props();
 const attempt = new Attempt();
 const { author_name, from, id, name, size, to } = $derived(recording);
 let result = $state.raw<Import>();
-let isImporting = $state(false);
-let isConfirming = $state(false);
 const failure = $derived(result?.state === "done" ? undefined : result?.problems[0]);
 
-async function importIt(): Promise<void> {
-	isImporting = true;
-	await attempt.run(async () => {
+const importIt = (): Promise<void> =>
+	attempt.run(async () => {
 		result = await attachedApi.import(roomId, id);
 	});
-	isImporting = false;
-}
 
-function remove(): void {
-	if (isConfirming) void attempt.run(() => attachedApi.remove(roomId, id).then(removed));
-	isConfirming = true;
-}
+const remove = (): Promise<void> =>
+	attempt.run(() => attachedApi.remove(roomId, id).then(removed), {
+		question: {
+			title: `Remove “${name}”?`,
+			loss: "The room loses this file. Copies on other servers, downloads and imports remain.",
+			action: "Remove for everyone",
+		},
+	});
 </script>
 
 <li class="grid gap-2 py-2" data-testid="attached">
@@ -57,9 +56,7 @@ function remove(): void {
 		{#if result?.state === "done"}
 			<PlayLive {name} sensors={result.sensors.map(({ sensor_id }) => sensor_id)} />
 		{:else if person.me?.is_guest === false}
-			<button type="button" class="btn btn-sm" disabled={isImporting} onclick={importIt}>
-				{isImporting ? "Importing …" : "Import"}
-			</button>
+			<button type="button" class="btn btn-sm" onclick={importIt}>Import</button>
 		{/if}
 		<button
 			type="button"
@@ -70,16 +67,7 @@ function remove(): void {
 		</button>
 		<FileTicket {roomId} file={{ hash: recording.hash }} />
 		{#if recording.may_remove}
-			<!-- One button for both steps keeps the keyboard focus. -->
-			<button
-				type="button"
-				class="btn btn-sm"
-				class:btn-error={isConfirming}
-				onclick={remove}
-				onblur={() => (isConfirming = false)}
-			>
-				{isConfirming ? "Remove for everyone" : "Remove"}
-			</button>
+			<button type="button" class="btn btn-sm" onclick={remove}>Remove</button>
 		{/if}
 	</div>
 	{#if result?.state === "done"}

@@ -8,6 +8,7 @@ import { entriesByLens } from "../../../lenses/lens-entries.ts";
 import { LENSES } from "../../../lenses/registry.ts";
 import { kindName, sentenceCase } from "../../../text/readable-name.ts";
 import { word } from "../../../text/word.ts";
+import { invalidWith } from "../../../ui/action/field-problems.ts";
 import Problem from "../../../ui/problem.svelte";
 import { kindApi } from "./kind-api.ts";
 import { savedLimits, tileUnits, typedLimits } from "./typed-limits.ts";
@@ -49,8 +50,7 @@ const lenses = $derived(
 	),
 );
 
-const save = (event: SubmitEvent) => {
-	event.preventDefault();
+const save = () => {
 	saved = false;
 	return attempt.run(async () => {
 		// An empty number input has the value null or undefined.
@@ -74,14 +74,27 @@ const save = (event: SubmitEvent) => {
 			{/each}
 		</select>
 	</label>
-	<label>Minimum <input class="input" type="number" step="any" bind:value={low}></label>
-	<label>Maximum <input class="input" type="number" step="any" bind:value={high}></label>
+	<label>Minimum <input class="input" type="number" step="any" name="low" bind:value={low}></label>
+	<label
+		>Maximum
+		<input
+			class="input"
+			type="number"
+			step="any"
+			name="high"
+			bind:value={high}
+			{@attach invalidWith(
+				low != null && high != null && high <= low && "Enter a maximum above the minimum.",
+			)}
+		></label
+	>
 	<label
 		>Unit
 		<input
 			class="input"
 			maxlength="32"
 			placeholder={units.shown || "device default"}
+			name="unit"
 			bind:value={unit}
 		></label
 	>

@@ -17,7 +17,6 @@ interface Props {
 const { viewer, class: classes, done }: Props = $props();
 
 const attempt = new Attempt();
-let isBusy = $state(false);
 
 /** A lane has one filter, so an overlay with another kind of signal is left as it is. */
 const channels = $derived(
@@ -52,25 +51,17 @@ async function toggle(): Promise<void> {
 	);
 	done?.();
 }
-
-async function onclick(): Promise<void> {
-	if (isBusy) return;
-	isBusy = true;
-	await attempt.run(toggle);
-	isBusy = false;
-}
 </script>
 
 {#if channels.length > 0}
 	<button
 		type="button"
 		class={classes}
-		aria-busy={isBusy}
 		title={isClean
 			? undefined
 			: "Removes drift below 0.5 Hz, mains hum at 50 and 60 Hz, and noise above 40 Hz, where the rate allows"}
 		data-testid="clean-eeg"
-		{onclick}
+		onclick={() => attempt.run(toggle)}
 	>
 		{isClean ? "Show raw EEG" : "Clean EEG"}
 	</button>

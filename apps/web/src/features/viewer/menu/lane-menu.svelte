@@ -1,6 +1,7 @@
 <script lang="ts">
 import { hasPulseBeats } from "@sensocto/protocol";
 import { type Snippet, untrack } from "svelte";
+import { Attempt } from "../../../api/attempt.svelte.ts";
 import { compareHref } from "../../../charts/compare/compare-query.ts";
 import { downloadCsv } from "../../../charts/csv/download-csv.ts";
 import SampleTable from "../../../charts/trend/sample-table.svelte";
@@ -37,7 +38,7 @@ let page = $state<"menu" | "alarm" | "hrv" | "settings" | "table" | "raw" | "fil
 	untrack(() => (opensFilter ? "filter" : "menu")),
 );
 let chosenKey = $state<string>();
-let isSaving = $state(false);
+const attempt = new Attempt();
 let statusText = $state("");
 
 const signal = $derived(signals.find(({ key }) => key === chosenKey) ?? signals[0]!);
@@ -49,11 +50,9 @@ const rangeQuery = $derived(
 );
 
 async function save(): Promise<void> {
-	isSaving = true;
 	statusText = "Loading samples …";
 	const { fromMs, toMs } = shown();
 	statusText = await downloadCsv(sensor, attribute, type, fromMs, toMs, signal.filter);
-	isSaving = false;
 }
 </script>
 
@@ -155,7 +154,7 @@ async function save(): Promise<void> {
 				{#if reader?.facts}
 					{@render opener("raw", "Raw samples", "lane-raw")}
 				{/if}
-				<button type="button" class="btn" disabled={isSaving} data-testid="csv-{attributeId}" onclick={save}>
+				<button type="button" class="btn" data-testid="csv-{attributeId}" onclick={() => attempt.run(save)}>
 					CSV of this window
 				</button>
 				{#if viewer.view.ownId === sensorId}

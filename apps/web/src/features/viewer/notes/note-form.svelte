@@ -32,7 +32,6 @@ const attempt = new Attempt();
 
 let text = $state(stored?.data.text ?? "");
 let audience = $state(initialAudience());
-let isBusy = $state(false);
 
 function initialAudience(): AnnotationAudience {
 	if (stored !== undefined) return stored.audience ?? "room";
@@ -40,17 +39,21 @@ function initialAudience(): AnnotationAudience {
 	return person.hasSignedIn ? "author" : "room";
 }
 
-async function run(change: () => Promise<void>): Promise<void> {
-	isBusy = true;
-	await attempt.run(() => change().then(close));
-	isBusy = false;
+function save(): Promise<void> {
+	const content = { audience, text };
+	return attempt.run(() =>
+		(note ? notes.edit(note, content) : notes.add(sensorId, range, content)).then(close),
+	);
 }
 
-function save(event: SubmitEvent): Promise<void> {
-	event.preventDefault();
-	const content = { audience, text };
-	return run(() => (note ? notes.edit(note, content) : notes.add(sensorId, range, content)));
-}
+const remove = (each: ViewerNote) =>
+	attempt.run(() => notes.remove(each).then(close), {
+		question: {
+			title: `Delete “${each.text}”?`,
+			loss: "The note is permanently deleted.",
+			action: "Delete",
+		},
+	});
 </script>
 
 <form onsubmit={save}>
@@ -100,16 +103,9 @@ function save(event: SubmitEvent): Promise<void> {
 	<Problem message={attempt.problem} />
 	<div class="modal-action mt-0 flex-wrap">
 		{#if note}
-			<button
-				type="button"
-				class="btn mr-auto"
-				disabled={isBusy}
-				onclick={() => run(() => notes.remove(note))}
-			>
-				Delete
-			</button>
+			<button type="button" class="btn mr-auto" onclick={() => remove(note)}>Delete</button>
 		{/if}
 		<button type="button" class="btn" onclick={close}>Cancel</button>
-		<button type="submit" class="btn btn-primary" disabled={isBusy || text.trim() === ""}>Save</button>
+		<button type="submit" class="btn btn-primary" disabled={text.trim() === ""}>Save</button>
 	</div>
 </form>

@@ -37,8 +37,7 @@ function reset(): void {
 	void savedViews.refresh();
 }
 
-function save(event: SubmitEvent, close: () => void): Promise<void> {
-	event.preventDefault();
+function save(close: () => void): Promise<void> {
 	return attempt.run(async () => {
 		await savedViews.save({ name, href: path });
 		// A blocked or full browser storage fails silently.
@@ -50,7 +49,7 @@ function save(event: SubmitEvent, close: () => void): Promise<void> {
 
 <DialogButton label="Save view" icon={Bookmark} text="Save view" testid="save-view" bind:isOpen>
 	{#snippet children(close)}
-		<form onsubmit={(event) => save(event, close)}>
+		<form onsubmit={() => save(close)}>
 			<h2>Save view</h2>
 			<label class="field">
 				<span>Name</span>

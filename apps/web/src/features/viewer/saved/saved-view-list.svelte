@@ -1,31 +1,24 @@
 <script lang="ts">
 import X from "@lucide/svelte/icons/x";
 import { Attempt } from "../../../api/attempt.svelte.ts";
+import UndoOffer from "../../../ui/action/undo-offer.svelte";
 import Problem from "../../../ui/problem.svelte";
 import type { SavedView } from "./saved-view.ts";
 import { savedViews } from "./saved-views.svelte.ts";
 
 const attempt = new Attempt();
-let deleted = $state.raw<SavedView>();
 
 $effect(() => void savedViews.refresh());
 
 const remove = (view: SavedView): Promise<void> =>
-	attempt.run(async () => {
-		await savedViews.remove(view.name);
-		deleted = view;
-	});
-
-const restore = (view: SavedView): Promise<void> =>
-	attempt.run(async () => {
-		await savedViews.save(view);
-		deleted = undefined;
+	attempt.run(() => savedViews.remove(view.name), {
+		undo: { text: `“${view.name}” was deleted.`, work: () => savedViews.save(view) },
 	});
 </script>
 
 <svelte:window onfocus={() => savedViews.refresh()} />
 
-{#if savedViews.all.length > 0 || deleted}
+{#if savedViews.all.length > 0 || attempt.undo}
 	<section class="card-surface vstack gap-2 px-4 py-3" aria-labelledby="saved-views">
 		<h2 id="saved-views">Saved views</h2>
 		<ul class="cluster gap-2">
@@ -45,13 +38,7 @@ const restore = (view: SavedView): Promise<void> =>
 				</li>
 			{/each}
 		</ul>
-		{#if deleted}
-			{@const view = deleted}
-			<p class="cluster gap-2 wrap-anywhere" role="status">
-				<span>“{view.name}” was deleted.</span>
-				<button type="button" class="btn" onclick={() => restore(view)}>Undo</button>
-			</p>
-		{/if}
+		<UndoOffer offer={attempt.undo} />
 		<Problem message={attempt.problem} />
 	</section>
 {/if}

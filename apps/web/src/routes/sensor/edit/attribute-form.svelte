@@ -8,6 +8,7 @@ import { catalogued } from "../../../charts/readout/primary-attribute.ts";
 import { shownFields } from "../../../charts/readout/value-text.ts";
 import { asTyped, fromTyped } from "../../../text/shown-unit.ts";
 import { word } from "../../../text/word.ts";
+import { invalidWith } from "../../../ui/action/field-problems.ts";
 import SignalTypeOptions from "../../../ui/signal-type-options.svelte";
 import ColorField from "./color-field.svelte";
 import EditForm from "./edit-form.svelte";
@@ -57,7 +58,7 @@ function save(): Promise<SensorSummary> {
 <EditForm {attempt} {save} {close}>
 	<label class="field">
 		Name
-		<input class="input" maxlength="255" placeholder="Device default" bind:value={name}>
+		<input class="input" maxlength="255" placeholder="Device default" name="display_name" bind:value={name}>
 	</label>
 	{#if catalogued(before).shape === "scalar"}
 		<label class="field">
@@ -70,7 +71,7 @@ function save(): Promise<SensorSummary> {
 	{/if}
 	<label class="field">
 		Unit
-		<input class="input" maxlength="32" placeholder="Device default" bind:value={unit}>
+		<input class="input" maxlength="32" placeholder="Device default" name="unit" bind:value={unit}>
 	</label>
 	<div class="ends">
 		<label class="field">
@@ -79,7 +80,16 @@ function save(): Promise<SensorSummary> {
 		</label>
 		<label class="field">
 			Axis maximum {ends}
-			<input class="input" type="number" step="any" placeholder="Automatic" bind:value={high}>
+			<input
+				class="input"
+				type="number"
+				step="any"
+				placeholder="Automatic"
+				bind:value={high}
+				{@attach invalidWith(
+					low != null && high != null && high <= low && "Enter a maximum above the minimum.",
+				)}
+			>
 		</label>
 	</div>
 	<ColorField bind:color />

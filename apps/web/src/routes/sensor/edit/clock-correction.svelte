@@ -18,12 +18,7 @@ const period = $derived(currentPeriod(sensor));
 	{@const isConfirmed = period.source === "confirmed"}
 	<details data-testid="clock-correction">
 		<summary>Device clock</summary>
-		<form
-			onsubmit={(event) => {
-				event.preventDefault();
-				void attempt.run(() => confirmClock(sensor.sensor_id, !isConfirmed));
-			}}
-		>
+		<form onsubmit={() => attempt.run(() => confirmClock(sensor.sensor_id, !isConfirmed))}>
 			<p role="status">
 				{#if period.offset_ms > 0}
 					<span>Samples arrive {amount} after their timestamps.</span>

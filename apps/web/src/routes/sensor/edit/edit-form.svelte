@@ -15,8 +15,7 @@ interface Props {
 
 const { attempt, save, close, children }: Props = $props();
 
-function submit(event: SubmitEvent): void {
-	event.preventDefault();
+function submit(): void {
 	void attempt.run(async () => {
 		directory.learn(await save());
 		close();

@@ -21,7 +21,9 @@ const undoing = new Attempt();
 let edits = $state.raw<readonly SampleEdit[]>([]);
 let replaced = $state(0);
 let showsAll = $state(false);
-let isBusy = $state(false);
+/** The edit that this page has just seen arrive. Its Undo may lie below the screen. */
+let addedId = $state<string>();
+let isListed = false;
 
 const id = $derived(sensor.sensor_id);
 const editCount = $derived(changes.sensors.of([id]));
@@ -32,16 +34,17 @@ $effect(() => {
 	void loading.load(async () => {
 		const listed = await sensorApi.edits(sensorId);
 		// The response for an earlier edit can arrive last.
-		if (count === editCount) ({ edits, replaced } = listed);
+		if (count !== editCount) return;
+		if (isListed && listed.edits[0]?.id !== edits[0]?.id) addedId = listed.edits[0]?.id;
+		isListed = true;
+		({ edits, replaced } = listed);
 	});
 });
 
-async function undo(edit: SampleEdit): Promise<void> {
-	isBusy = true;
-	await undoing.run(() => sensorApi.undoEdit(id, edit.id));
-	changes.sensors.report(id);
-	isBusy = false;
-}
+const undo = (edit: SampleEdit): Promise<void> =>
+	undoing.run(() => sensorApi.undoEdit(id, edit.id).finally(() => changes.sensors.report(id)));
+
+const reveal = (row: Element): void => void row.scrollIntoView({ block: "nearest" });
 </script>
 
 {#if edits.length > 0 || replaced > 0}
@@ -54,7 +57,7 @@ async function undo(edit: SampleEdit): Promise<void> {
 		<ol class="grid gap-2" aria-live="polite">
 			{#each showsAll ? edits : edits.slice(0, FIRST_SHOWN) as edit (edit.id)}
 				{@const isRemoval = edit.kind === "delete" || edit.kind === "mark"}
-				<li class="hstack justify-between gap-3 text-sm">
+				<li class="hstack justify-between gap-3 text-sm" {@attach edit.id === addedId && reveal}>
 					<div>
 						<p class="font-semibold" class:line-through={edit.undone_at !== null}>
 							{editText(edit, labels.get(edit.attribute_id ?? "") ?? edit.attribute_id)}
@@ -67,7 +70,6 @@ async function undo(edit: SampleEdit): Promise<void> {
 							type="button"
 							class="btn btn-sm"
 							data-testid={isRemoval ? "put-back" : undefined}
-							disabled={isBusy}
 							onclick={() => undo(edit)}
 						>
 							Undo

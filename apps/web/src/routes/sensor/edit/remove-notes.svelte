@@ -7,31 +7,32 @@ import Problem from "../../../ui/problem.svelte";
 const { sensorId }: { sensorId: string } = $props();
 
 const attempt = new Attempt();
-let step = $state<"start" | "confirm" | "done">("start");
+let isDone = $state(false);
 
 const remove = () =>
-	attempt.run(async () => {
-		await sensorApi.removeNotes(sensorId);
-		step = "done";
-		changes.sensors.report(sensorId);
-	});
+	attempt.run(
+		async () => {
+			await sensorApi.removeNotes(sensorId);
+			isDone = true;
+			changes.sensors.report(sensorId);
+		},
+		{
+			question: {
+				title: "Delete all notes about this sensor?",
+				loss: "They cannot be restored.",
+				action: "Delete",
+			},
+		},
+	);
 </script>
 
 <details>
 	<summary>Delete all notes</summary>
 	<p class="mb-3">This includes other people's private notes about this sensor, which you cannot read.</p>
-	{#if step === "confirm"}
-		<p class="mb-3" role="alert">Delete all notes about this sensor? They cannot be restored.</p>
-		<button type="button" class="btn btn-error" data-testid="remove-notes-really" onclick={remove}>
-			Delete
-		</button>
-		<button type="button" class="btn" onclick={() => (step = "start")}>Cancel</button>
-	{:else if step === "done"}
+	{#if isDone}
 		<p role="status">All notes about this sensor were deleted.</p>
 	{:else}
-		<button type="button" class="btn" data-testid="remove-notes" onclick={() => (step = "confirm")}>
-			Delete …
-		</button>
+		<button type="button" class="btn" data-testid="remove-notes" onclick={remove}>Delete …</button>
 	{/if}
 	<Problem message={attempt.problem} />
 </details>

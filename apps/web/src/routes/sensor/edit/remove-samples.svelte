@@ -16,30 +16,32 @@ const { sensor }: { sensor: SensorSummary } = $props();
 const attempt = new Attempt();
 const id = $derived(sensor.sensor_id);
 let choice = $state<RemovalChoice>({ attribute: "", period: "hour", from: "", to: "" });
-let isConfirming = $state(false);
 
 const range = $derived(rangeOf(choice, storedPresent(sensor, session.serverNow())));
 const labels = $derived(distinctLabels(sensor.attributes));
 const what = (attribute: string | null): string =>
 	attribute ? (labels.get(attribute) ?? attribute) : "all signals";
 
-function ask(event: SubmitEvent): void {
-	event.preventDefault();
-	isConfirming = range !== undefined;
-}
-
 const remove = () =>
-	attempt.run(async () => {
-		const chosen = rangeOf(choice, storedPresent(sensor, session.serverNow()));
-		isConfirming = false;
-		if (chosen !== undefined) await sensorApi.removeSamples(id, chosen);
-		changes.sensors.report(id);
-	});
+	attempt.run(
+		async () => {
+			const chosen = rangeOf(choice, storedPresent(sensor, session.serverNow()));
+			if (chosen !== undefined) await sensorApi.removeSamples(id, chosen);
+			changes.sensors.report(id);
+		},
+		{
+			question: {
+				title: `Delete ${word(REMOVAL_RANGES[choice.period])} of ${what(choice.attribute)}?`,
+				loss: "You can restore the samples for ten minutes. After that, they are permanently deleted.",
+				action: "Delete",
+			},
+		},
+	);
 </script>
 
 <details>
 	<summary>Delete samples</summary>
-	<form onsubmit={ask}>
+	<form onsubmit={remove}>
 		<label class="field">
 			Signals
 			<select class="select" bind:value={choice.attribute}>
@@ -50,16 +52,7 @@ const remove = () =>
 			</select>
 		</label>
 		<RangeFields bind:choice testId="stretch" />
-		{#if isConfirming}
-			<p role="alert">
-				Delete {word(REMOVAL_RANGES[choice.period])} of {what(choice.attribute)}? You can restore the samples
-				for ten minutes. After that, they are permanently deleted.
-			</p>
-			<button type="button" class="btn btn-error" data-testid="remove-really" onclick={remove}>Delete</button>
-			<button type="button" class="btn" onclick={() => (isConfirming = false)}>Cancel</button>
-		{:else}
-			<button type="submit" class="btn" data-testid="remove" disabled={range === undefined}>Delete …</button>
-		{/if}
+		<button type="submit" class="btn" data-testid="remove" disabled={range === undefined}>Delete …</button>
 	</form>
 	<Problem message={attempt.problem} />
 </details>

@@ -6,6 +6,7 @@ import { distinctLabels } from "../../../charts/readout/primary-attribute.ts";
 import { changes } from "../../../stores/changes.svelte.ts";
 import { storedPresent } from "../../../stores/clock/sensor-clock.ts";
 import { session } from "../../../stores/session.svelte.ts";
+import { invalidWith } from "../../../ui/action/field-problems.ts";
 import Problem from "../../../ui/problem.svelte";
 import RangeFields from "./range-fields.svelte";
 import { type RemovalChoice, rangeOf } from "./removal-range.ts";
@@ -23,7 +24,6 @@ let comparison = $state<"equal" | "min" | "max">("equal");
 let value = $state<number>();
 let factor = $state(1);
 let offset = $state(0);
-let isBusy = $state(false);
 
 const id = $derived(sensor.sensor_id);
 const unit = $derived(sensor.attributes.find(({ attribute_id }) => attribute_id === attribute)?.unit);
@@ -37,13 +37,16 @@ function repair(range: SampleRange): Promise<unknown> {
 	return sensorApi.markMissing(id, { ...range, ...values, attribute: attribute! });
 }
 
-/** Disables the button meanwhile, because a second click would change the samples twice. */
-async function apply(event: SubmitEvent): Promise<void> {
-	event.preventDefault();
-	isBusy = true;
-	await attempt.run(() => repair(rangeOf(choice, storedPresent(sensor, session.serverNow()))!));
-	changes.sensors.report(id);
-	isBusy = false;
+const apply = (): Promise<void> =>
+	attempt.run(() =>
+		repair(rangeOf(choice, storedPresent(sensor, session.serverNow()))!).finally(() =>
+			changes.sensors.report(id),
+		),
+	);
+
+function factorProblem(): string | false {
+	if (factor === 0) return "Enter a factor other than 0.";
+	return factor === 1 && offset === 0 && "Enter a factor other than 1, or a number to add.";
 }
 </script>
 
@@ -93,11 +96,19 @@ async function apply(event: SubmitEvent): Promise<void> {
 		{#if kind === "rescale"}
 			<label class="field">
 				<span>Multiply by</span>
-				<input class="input" type="number" step="any" required bind:value={factor}>
+				<input
+					class="input"
+					type="number"
+					step="any"
+					required
+					name="factor"
+					bind:value={factor}
+					{@attach invalidWith(factorProblem())}
+				>
 			</label>
 			<label class="field">
 				<span>Then add</span>
-				<input class="input" type="number" step="any" required bind:value={offset}>
+				<input class="input" type="number" step="any" required name="offset" bind:value={offset}>
 			</label>
 		{:else if kind === "missing"}
 			<label class="field">
@@ -116,7 +127,7 @@ async function apply(event: SubmitEvent): Promise<void> {
 		<button
 			type="submit"
 			class="btn"
-			disabled={isBusy || rangeOf(choice, storedPresent(sensor, session.serverNow())) === undefined}
+			disabled={rangeOf(choice, storedPresent(sensor, session.serverNow())) === undefined}
 		>
 			Apply
 		</button>

@@ -27,7 +27,6 @@ const attempt = new Attempt();
 const thresholds = new ThresholdList();
 /** The number of converted samples, by conversion. */
 let converted = $state.raw<ReadonlyMap<ScaleConversion, number>>(new Map());
-let isBusy = $state(false);
 let heading: HTMLElement;
 
 // The button that had the focus is gone.
@@ -45,13 +44,11 @@ function thresholdsOf(conversion: ScaleConversion) {
 async function convert(conversion: ScaleConversion): Promise<void> {
 	const { attribute_id: attribute, factor, from, offset, sensor_id: id, to } = conversion;
 	const range = { ...(from && { from: Date.parse(from) }), to: Date.parse(to) };
-	isBusy = true;
 	await attempt.run(async () => {
 		const { samples } = await sensorApi.rescaleSamples(id, { attribute, factor, offset, ...range }, "device");
 		converted = new Map(converted).set(conversion, samples);
 		changes.sensors.report(id);
 	});
-	isBusy = false;
 }
 </script>
 
@@ -78,7 +75,6 @@ async function convert(conversion: ScaleConversion): Promise<void> {
 			<button
 				type="button"
 				class="btn btn-sm btn-primary justify-self-start"
-				disabled={isBusy}
 				onclick={() => convert(conversion)}
 			>
 				Convert the stored samples

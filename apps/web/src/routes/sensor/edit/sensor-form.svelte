@@ -70,11 +70,18 @@ function save(): Promise<SensorSummary> {
 <EditForm {attempt} {save} {close}>
 	<label class="field">
 		Name
-		<input class="input" maxlength="255" placeholder="Device default" bind:value={name}>
+		<input class="input" maxlength="255" placeholder="Device default" name="sensor_name" bind:value={name}>
 	</label>
 	<label class="field">
 		MAC address
-		<input class="input" maxlength="64" placeholder="Optional" disabled={!hardware} bind:value={macAddress}>
+		<input
+			class="input"
+			maxlength="64"
+			placeholder="Optional"
+			disabled={!hardware}
+			name="mac_address"
+			bind:value={macAddress}
+		>
 	</label>
 	{#if hardware}
 		<p>Sensor type: {hardware.type.title ?? hardware.type.name}</p>

@@ -15,8 +15,7 @@ const read = async (): Promise<void> => {
 // svelte-ignore state_referenced_locally
 void attempt.load(read);
 
-function offer(event: SubmitEvent): void {
-	event.preventDefault();
+function offer(): void {
 	void attempt.run(async () => {
 		await sensorApi.makeOffer(sensorId, email.trim());
 		await read();
@@ -42,7 +41,7 @@ const withdraw = () =>
 		<form onsubmit={offer}>
 			<label class="field">
 				New owner's email address
-				<input class="input" type="email" required maxlength="254" bind:value={email}>
+				<input class="input" type="email" name="email" required maxlength="254" bind:value={email}>
 			</label>
 			<button type="submit" class="btn" data-testid="offer">Send offer</button>
 		</form>

@@ -4,6 +4,7 @@ import { Attempt } from "../../../api/attempt.svelte.ts";
 import { type LinkedSensor, sensorApi } from "../../../api/sensor-api.ts";
 import { directory } from "../../../stores/directory.svelte.ts";
 import { word } from "../../../text/word.ts";
+import UndoOffer from "../../../ui/action/undo-offer.svelte";
 import Problem from "../../../ui/problem.svelte";
 import { RELATION_LABELS } from "./relation-labels.ts";
 
@@ -27,36 +28,35 @@ const others = $derived(
 		.filter(({ formula_id, sensor_id }) => !formula_id && !linked.has(sensor_id))
 		.toSorted((a, b) => a.sensor_name.localeCompare(b.sensor_name)),
 );
-const change = (work: () => Promise<unknown>) =>
-	attempt.run(async () => {
-		await work();
-		await changed();
+const remove = ({ relation: kind, sensor_id, sensor_name }: LinkedSensor) =>
+	attempt.run(() => sensorApi.unlink(sensor.sensor_id, sensor_id).then(changed), {
+		undo: {
+			text: `The link to ${sensor_name} was removed.`,
+			work: () => sensorApi.link(sensor.sensor_id, sensor_id, kind).then(changed),
+		},
 	});
-const add = (event: SubmitEvent) => {
-	event.preventDefault();
-	return change(async () => {
+
+const add = () =>
+	attempt.run(async () => {
 		await sensorApi.link(sensor.sensor_id, other, relation);
 		other = "";
+		await changed();
 	});
-};
 </script>
 
 <h2>Related sensors</h2>
 <ul>
-	{#each links as { relation, sensor_id, sensor_name } (sensor_id)}
+	{#each links as link (link.sensor_id)}
+		{@const { relation, sensor_name } = link}
 		<li class="hstack justify-between gap-3 touch-target">
 			<span class="min-w-0 wrap-anywhere">{word(RELATION_LABELS[relation])} {sensor_name}</span>
-			<button
-				type="button"
-				class="btn btn-sm"
-				aria-label="Remove {sensor_name}"
-				onclick={() => change(() => sensorApi.unlink(sensor.sensor_id, sensor_id))}
-			>
+			<button type="button" class="btn btn-sm" aria-label="Remove {sensor_name}" onclick={() => remove(link)}>
 				Remove
 			</button>
 		</li>
 	{/each}
 </ul>
+<UndoOffer offer={attempt.undo} />
 {#if others.length > 0}
 	<form onsubmit={add}>
 		<label class="field">

@@ -1,6 +1,7 @@
 <script lang="ts">
 import { untrack } from "svelte";
 import { ApiError } from "../../../api/api-error.ts";
+import { Attempt } from "../../../api/attempt.svelte.ts";
 import type { Import } from "../../../api/import-api.ts";
 import RecipeEditor from "../../../features/recipes/recipe-editor.svelte";
 import { router } from "../../../stores/navigation/router.svelte.ts";
@@ -33,6 +34,8 @@ $effect(() => {
 		void run.choose(files);
 	});
 });
+
+const attempt = new Attempt();
 
 async function start(): Promise<void> {
 	// The sensor of this page disappears, and this dialog with it.
@@ -105,7 +108,7 @@ function chosen({ currentTarget }: Event): void {
 		{preview}
 		isFile
 		change={(recipe) => run.change(recipe)}
-		submit={() => (run.isUnchanged ? close() : start())}
+		submit={() => (run.isUnchanged ? close() : attempt.run(start))}
 	>
 		{#snippet actions()}
 			<Problem message={run.problem || (survey.error && ApiError.from(survey.error).message)} />

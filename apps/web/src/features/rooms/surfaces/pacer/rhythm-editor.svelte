@@ -3,6 +3,7 @@ import { BREATH_STAGES, type BreathStage, PACER_LIMITS, roundTo } from "@sensoct
 import type { Rhythm } from "@sensocto/protocol/schemas";
 import { numberText } from "../../../../text/number-text.ts";
 import { word } from "../../../../text/word.ts";
+import { invalidWith } from "../../../../ui/action/field-problems.ts";
 import Problem from "../../../../ui/problem.svelte";
 import { startsOpen } from "../../../../ui/starts-open.ts";
 import { exceededLimit, lengthsText, PRESETS, rhythmOf, secondsOf } from "./rhythms.ts";
@@ -20,6 +21,8 @@ const { rhythm, change, isOpen = false }: Props = $props();
 const LABELS = { inhale: "Inhale", hold: "Hold", exhale: "Exhale", hold_out: "Hold empty" };
 
 let problem = $state("");
+/** The entry that was refused. It stays in its field, which keeps a form from being submitted. */
+let refused = $state.raw<{ name: string; text: string }>();
 
 function limitText(field: "rate" | BreathStage): string {
 	const [min, max] = PACER_LIMITS[field];
@@ -31,14 +34,15 @@ function limitText(field: "rate" | BreathStage): string {
 function choose(next: Rhythm): void {
 	const exceeded = exceededLimit(next);
 	problem = exceeded ? limitText(exceeded) : "";
+	refused = undefined;
 	if (!exceeded) change(next);
 }
 
-function edit(name: "rate" | BreathStage, input: HTMLInputElement, before: number): void {
+function edit(name: "rate" | BreathStage, input: HTMLInputElement): void {
 	const value = input.valueAsNumber;
 	if (name === "rate") choose({ ratio: rhythm.ratio, rate: value });
 	else choose(rhythmOf((stage) => (stage === name ? value : secondsOf(rhythm, stage))));
-	if (problem) input.valueAsNumber = before;
+	if (problem) refused = { name, text: input.value };
 }
 </script>
 
@@ -50,8 +54,10 @@ function edit(name: "rate" | BreathStage, input: HTMLInputElement, before: numbe
 			type="number"
 			inputmode="decimal"
 			step="any"
-			{value}
-			onchange={({ currentTarget }) => edit(name, currentTarget, value)}
+			value={refused?.name === name ? refused.text : value}
+			aria-invalid={refused?.name === name || undefined}
+			{@attach invalidWith(refused?.name === name && problem)}
+			onchange={({ currentTarget }) => edit(name, currentTarget)}
 		>
 	</label>
 {/snippet}

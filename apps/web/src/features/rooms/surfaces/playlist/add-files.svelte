@@ -24,13 +24,11 @@ const attempt = new Attempt();
 let address = $state("");
 let sending = $state.raw<{ name: string; part: number; stop: AbortController }>();
 
-const paste = (event: SubmitEvent) => {
-	event.preventDefault();
-	return attempt.run(async () => {
+const paste = () =>
+	attempt.run(async () => {
 		await add(address.trim(), linkTitle(address.trim()));
 		address = "";
 	});
-};
 
 function sendSelected(input: HTMLInputElement): Promise<void> {
 	const files = [...(input.files ?? [])];

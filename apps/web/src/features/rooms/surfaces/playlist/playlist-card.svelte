@@ -37,6 +37,15 @@ const { act, ask, attempt } = $derived(playlist);
 const { isMine, item, shared, takesPart } = $derived(playlist);
 /** A separate derived value, so that other changes do not reset whether the user collapsed the list. */
 const isEmpty = $derived(item === undefined);
+
+const remove = (id: string, title: string) =>
+	attempt.run(() => ask({ do: "remove", item_id: id }), {
+		question: {
+			title: `Remove “${title}”?`,
+			loss: "It is removed from the list for everyone. To get it back, you must add its file or link again.",
+			action: "Remove",
+		},
+	});
 </script>
 
 <section class="card-surface vstack gap-3 px-4 py-3.5" aria-label={words.label}>
@@ -57,7 +66,7 @@ const isEmpty = $derived(item === undefined);
 				current={shared.player.item_id}
 				{isMine}
 				choose={(id) => act(choose, { item_id: id })}
-				remove={(id) => act("remove", { item_id: id })}
+				{remove}
 				reorder={(ids) => act("reorder", { item_ids: ids })}
 			/>
 			{#if item?.source.startsWith("/") && !playlist.peer}

@@ -15,7 +15,7 @@ interface Props {
 	/** Whether the user can currently edit the playlist. */
 	isMine: boolean;
 	choose: (id: string) => void;
-	remove: (id: string) => void;
+	remove: (id: string, title: string) => void;
 	reorder: (ids: string[]) => void;
 }
 
@@ -61,7 +61,9 @@ function move(id: string, to: number): void {
 				>
 					<ArrowDown size={15} />
 				</button>
-				<button type="button" aria-label="{title}: remove" onclick={() => remove(id)}><X size={15} /></button>
+				<button type="button" aria-label="{title}: remove" onclick={() => remove(id, title || "Video")}>
+					<X size={15} />
+				</button>
 			{/if}
 		</li>
 	{/each}
