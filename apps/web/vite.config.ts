@@ -34,10 +34,29 @@ const compress: Plugin = {
 	},
 };
 
+/** Omits the font's subset of rare symbols. One arrow would load its 100 kB, and system fonts have these symbols too. */
+const omitSymbolFont: Plugin = {
+	name: "omit-symbol-font",
+	enforce: "pre",
+	transform: {
+		filter: { id: /@fontsource-variable[\\/]inter[\\/]wght\.css$/ },
+		handler: (css) => css.replace(/@font-face \{[^}]*inter-extra-[^}]*\}/, ""),
+	},
+};
+
 /** Build of the web UI; `vite dev` forwards API and socket to the server named by `SENSOCTO_URL`. */
 export default defineConfig({
 	root: import.meta.dirname,
-	plugins: [texts, manual(root), svelte(), tailwind(), offlineFiles, compress, recordInputs(root)],
+	plugins: [
+		texts,
+		omitSymbolFont,
+		manual(root),
+		svelte(),
+		tailwind(),
+		offlineFiles,
+		compress,
+		recordInputs(root),
+	],
 	build: {
 		target: TARGETS,
 		// Do not inline assets: the content security policy forbids data: URLs.
@@ -67,7 +86,7 @@ export default defineConfig({
 							test: /(lens-view|lens-chips|workspace|room-session|view-layout|(record|annotate)-button)\.svelte(\.ts)?$/,
 						},
 						{ name: "room", test: /routes[\\/]room[\\/](add-sensors|invite|sessions-button)\.svelte$/ },
-						{ name: "surfaces", test: /surfaces[\\/]panels\.ts$|(people|annotations)-panel\.svelte$/ },
+						{ name: "side", test: /(room-side|surface-panel)\.svelte$/ },
 					],
 				},
 			},

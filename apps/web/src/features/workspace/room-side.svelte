@@ -1,14 +1,16 @@
 <script lang="ts">
 import type { SharedMedia, SharedObject3D } from "@sensocto/protocol";
+import { onMount } from "svelte";
 import { SvelteSet } from "svelte/reactivity";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { word } from "../../text/word.ts";
 import AnnotationsPanel from "../rooms/annotations/annotations-panel.svelte";
 import type { RoomSession } from "../rooms/room-session.svelte.ts";
 import { followRoomClock } from "../rooms/room-time.svelte.ts";
-import { panelOf } from "../rooms/surfaces/panels.ts";
+import { loadPanel } from "../rooms/surfaces/panels.ts";
 import type { Shared } from "../rooms/surfaces/playlist/shared-playlist.svelte.ts";
 import { enabledSurfaces } from "../rooms/surfaces/registry.ts";
+import SurfacePanel from "../rooms/surfaces/surface-panel.svelte";
 import PeoplePanel from "./people-panel.svelte";
 
 interface Props {
@@ -20,6 +22,8 @@ interface Props {
 const { live, panel }: Props = $props();
 
 const TICK_MS = 500;
+/** Delay before the unused panels are loaded, in ms. Their playlists can also be edited during an outage. */
+const PRELOAD_AFTER_MS = 3_000;
 
 const surfaces = $derived(enabledSurfaces(live.room));
 /** The surfaces that the user has opened or that have been in use. They stay, so that the panel does not jump. */
@@ -57,6 +61,15 @@ const offered = $derived([
 	),
 ]);
 
+onMount(() => {
+	// A panel reports a failure when it is opened.
+	const timer = setTimeout(
+		() => Promise.allSettled(unused.map(({ name }) => loadPanel(name))),
+		PRELOAD_AFTER_MS,
+	);
+	return () => clearTimeout(timer);
+});
+
 const clock = followRoomClock(() => live);
 let now = $state(clock.now());
 $effect(() => {
@@ -76,14 +89,13 @@ $effect(() => {
 	</div>
 {/if}
 {#each surfaces.filter((surface) => !unused.includes(surface)) as { name } (name)}
-	{@const Panel = panelOf(name)}
 	<div
 		class="part vstack gap-3.5"
 		class:selected={panel === name}
 		data-part={name}
 		class:main={main?.name === name}
 	>
-		<Panel {live} mayForce={live.mayChange} {clock} {now} />
+		<SurfacePanel {name} {live} mayForce={live.mayChange} {clock} {now} />
 	</div>
 {/each}
 <div class="part vstack gap-3.5" class:selected={panel === "people"} data-part="people">

@@ -5,6 +5,8 @@ export interface StageFacts {
 	readonly hasScreen: boolean;
 	readonly isPaced: boolean;
 	readonly isVideoPlaying: boolean;
+	/** Whether a member has control of a 3D scene. */
+	readonly isSceneControlled: boolean;
 	/** Whether the room has sensors, none of which measures a person, and no session runs. */
 	readonly hasOnlyDevices: boolean;
 	/** The views that have something to show, and to which a host's choice takes the group. */
@@ -21,5 +23,6 @@ export function groupView(facts: StageFacts): string {
 	if (chosen) return chosen;
 	if (facts.isPaced) return "people";
 	if (facts.isVideoPlaying) return "media";
+	if (facts.isSceneControlled) return "object3d";
 	return facts.hasOnlyDevices ? "signals" : "people";
 }

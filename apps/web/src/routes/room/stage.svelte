@@ -9,8 +9,8 @@ import { hiddenNumbers } from "../../features/practice/hidden-numbers.svelte.ts"
 import type { RoomSession } from "../../features/rooms/room-session.svelte.ts";
 import { followRoomClock } from "../../features/rooms/room-time.svelte.ts";
 import HeldControl from "../../features/rooms/surfaces/control/held-control.svelte";
-import { panelOf } from "../../features/rooms/surfaces/panels.ts";
 import { enabledSurfaces } from "../../features/rooms/surfaces/registry.ts";
+import SurfacePanel from "../../features/rooms/surfaces/surface-panel.svelte";
 import { announcePhases } from "../../features/sessions/follow-phases.svelte.ts";
 import SessionBar from "../../features/sessions/session-bar.svelte";
 import { peopleOf } from "../../lenses/people/people-of.ts";
@@ -78,11 +78,13 @@ const shared = $derived.by(() => {
 	const media = surfaces.includes("media") ? live.surface<SharedMedia>("media") : undefined;
 	const item = media?.items.find(({ id }) => id === media.player.item_id);
 	const hasVideo = item !== undefined && item.kind !== "audio";
-	const hasScene = surfaces.includes("object3d") && live.surface<SharedObject3D>("object3d")?.items.length;
+	const scene = surfaces.includes("object3d") ? live.surface<SharedObject3D>("object3d") : undefined;
+	const hasScene = scene !== undefined && scene.items.length > 0;
 	return groupView({
 		hasScreen: screen !== undefined,
 		isPaced: live.isPaced,
 		isVideoPlaying: hasVideo && media?.player.state === "playing",
+		isSceneControlled: hasScene && scene.control.holder !== null,
 		hasOnlyDevices: !live.guided && live.sensors.length > 0 && peopleOf(live.sensors).length === 0,
 		followable: [...(hasVideo ? ["media"] : []), ...(hasScene ? ["object3d"] : [])],
 		people: [...live.people.values()],
@@ -135,9 +137,8 @@ $effect(() => {
 	>
 		<!-- Hidden surfaces stay mounted, so that their sound continues. -->
 		{#each panels as name (name)}
-			{@const Panel = panelOf(name)}
 			<div class="surface" hidden={view !== name}>
-				<Panel {live} mayForce={live.mayChange} {clock} {now} />
+				<SurfacePanel {name} {live} mayForce={live.mayChange} {clock} {now} />
 			</div>
 		{/each}
 		{#if view === "signals"}

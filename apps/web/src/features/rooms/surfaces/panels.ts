@@ -1,10 +1,10 @@
 import type { Component } from "svelte";
 import type { SurfaceProps } from "./surface.ts";
 
-// Separate from the registry, so that the panels load with the side panel instead of with the room.
-const panels = import.meta.glob<{ default: Component<SurfaceProps> }>("./*/*-panel.svelte", { eager: true });
+type PanelModule = { default: Component<SurfaceProps> };
 
-/** Returns the component of a registered surface. */
-export function panelOf(name: string): Component<SurfaceProps> {
-	return panels[`./${name}/${name}-panel.svelte`]!.default;
-}
+// Separate from the registry, so that a room shows its signals without waiting for the players.
+const panels = import.meta.glob<PanelModule>("./*/*-panel.svelte");
+
+/** Loads the component of a registered surface. */
+export const loadPanel = (name: string): Promise<PanelModule> => panels[`./${name}/${name}-panel.svelte`]!();
