@@ -26,7 +26,6 @@ test("a user registers, confirms their email, returns to the original page and s
 
 	// Admin pages are hidden from other users.
 	await expect(page.getByTestId("nav-sensors")).toBeVisible();
-	await expect(page.getByTestId("nav-group-admin")).toHaveCount(0);
 	await page.keyboard.press("Control+k");
 	await page.getByRole("combobox").fill("s");
 	await expect(page.getByRole("option", { name: /Settings/ })).toBeVisible();
@@ -34,6 +33,11 @@ test("a user registers, confirms their email, returns to the original page and s
 	await page.keyboard.press("Escape");
 
 	await page.getByTestId("person").click();
+	await expect(page.getByRole("navigation", { name: "Pages" }).getByRole("link")).toHaveText([
+		"Settings",
+		"My data",
+		"Help",
+	]);
 	await expect(page.getByText("this device")).toBeVisible();
 	expect(await graveFindings(page)).toEqual([]);
 	await page.getByLabel("Token name").fill("ESP32");
@@ -73,7 +77,6 @@ test("a guest joins with only a name", async ({ page }) => {
 	await page.getByLabel("Your name").fill("Bo");
 	await page.getByTestId("guest").click();
 	await expect(page.getByRole("heading", { name: "Home" })).toBeVisible();
-	await page.getByTestId("bar-more").click();
 	await page.getByTestId("bar-settings").click();
 	await expect(page.getByText("You are signed in as Bo")).toBeVisible();
 });

@@ -74,7 +74,7 @@ test("the demo shows both views of Home, a simulated person's progress, and its 
 	await expect(page.getByTestId("progress-example")).toContainText("You have no results yet.");
 	await page.getByTestId("progress-view-sessions").click();
 	await expect(page.getByTestId("progress-session")).toHaveCount(26);
-	await page.getByTestId("nav-people").click();
+	await page.getByTestId("tab-people").click();
 	await expect(page.getByTestId("hosted-person")).toHaveCount(6);
 	await expect(page.getByTestId("hosted-person").nth(2)).toContainText(
 		/4 of 4 days.*Last feeling.*Coherence is higher/s,

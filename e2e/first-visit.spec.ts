@@ -14,11 +14,9 @@ test("Home opens on a live ECG, unless the user has a plan or has chosen the oth
 	platform,
 }) => {
 	await page.goto("/");
-	await expect(page.getByText("Sensocto shows signals from any device")).toBeVisible();
 	const ecg = tileOf(page, "demo-mitdb-208");
 	await expect(ecg).toHaveAttribute("data-state", "live");
-	await expect(page.getByTestId("nav-lobby")).toBeVisible();
-	await page.getByTestId("nav-group-admin").click();
+	await expect(page.getByText("Sensocto shows signals from any device")).toHaveCount(0);
 	await expect(page.getByRole("navigation", { name: "Main" }).getByText("samples/s")).toBeInViewport({
 		ratio: 1,
 	});

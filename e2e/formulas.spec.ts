@@ -1,5 +1,6 @@
 import type { Page } from "@playwright/test";
 import { graveFindings } from "./fixtures/axe-violations.ts";
+import { navigateTo } from "./fixtures/navigation.ts";
 import { expect, test } from "./fixtures/test.ts";
 import { openLaneMenu } from "./fixtures/viewer.ts";
 
@@ -30,7 +31,7 @@ test("a dew point is created from a preset, raises an alarm, and is edited and d
 	await test.step("create", async () => {
 		await page.goto("/sensors/cellar");
 		await expect(page.getByTestId("attribute-humidity")).toContainText("50");
-		await page.getByRole("navigation").getByRole("link", { name: "Formulas" }).click();
+		await navigateTo(page, "formulas");
 		await page.getByRole("link", { name: "New formula" }).click();
 		await page.getByRole("button", { name: "Dew point" }).click();
 		await expect(verdict).toHaveText("Choose a signal for “humidity”.");

@@ -2,6 +2,7 @@ import type { Cookie, Page } from "@playwright/test";
 import { totpCode } from "../apps/server/test/harness/totp-code.ts";
 import { graveFindings } from "./fixtures/axe-violations.ts";
 import { emulatePhone } from "./fixtures/emulated-phone.ts";
+import { navigateTo } from "./fixtures/navigation.ts";
 import { ringOf } from "./fixtures/room.ts";
 import { suppliedSettings } from "./fixtures/supplied-settings.ts";
 import { expect, test } from "./fixtures/test.ts";
@@ -109,7 +110,7 @@ test("a host and a participant follow their guides on a server with the supplied
 
 	await test.step("the host sees the practice", async () => {
 		await page.goto("/");
-		await link(page, "People").click();
+		await navigateTo(page, "people");
 		await expect(page.getByTestId("hosted-person")).toContainText(/Ada.*1 of 5 days/s);
 	});
 });

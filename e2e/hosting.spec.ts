@@ -15,6 +15,8 @@ test.use({ settings: WITH_ACCOUNTS });
 
 const PLAN = [{ name: "Paced breathing", duration_s: 600, paced: true }];
 
+const ENTRIES = ["Home", "Progress", "Rooms", "Sensors", "History", "Settings"];
+
 const entriesOf = (page: Page): Locator => page.getByRole("navigation", { name: "Main" }).getByRole("link");
 const button = (within: Page | Locator, name: string) => within.getByRole("button", { name, exact: true });
 const colorOf = (avatar: Locator) => avatar.evaluate((node) => getComputedStyle(node).backgroundColor);
@@ -35,34 +37,26 @@ async function joinOnPhone(browser: Browser, platform: Platform, code: string, n
 
 test("the navigation and Home follow what a person does", async ({ browser, page, platform }) => {
 	await signIn(page, "nia@example.org", "/rooms");
-	await expect(entriesOf(page)).toHaveText([/Sensocto/, "Home", "Progress", "Rooms", "Help", "nia"]);
+	await expect(entriesOf(page)).toHaveText([...ENTRIES.slice(0, -1), /Settings\s*nia/]);
 	await page.keyboard.press("Control+k");
 	await page.getByTestId("palette-input").fill("alarms");
 	await page
 		.getByRole("option", { name: /^Alarms/ })
 		.first()
 		.click();
-	await navigateTo(page, "home");
-	await page.reload();
-	await expect(page.getByTestId("nav-lobby"), "a used group stays open").toBeVisible();
-	await page.getByTestId("nav-group-tools").click();
+	await expect(page.getByTestId("nav-sensors")).toHaveAttribute("aria-current", "page");
+	await navigateTo(page, "progress");
+	await expect(page.locator("h1")).toHaveText("Your progress");
+	await expect(page.getByTestId("tab-people")).toHaveCount(0);
 
 	const { room } = await send(page, platform, "/api/rooms", { name: "Monday group" });
 	await navigateTo(page, "rooms");
-	await expect(entriesOf(page)).toHaveText([
-		/Sensocto/,
-		"Home",
-		"Progress",
-		"Rooms",
-		"People",
-		"Sessions",
-		"Help",
-		"nia",
-	]);
+	await navigateTo(page, "people");
+	await expect(page.locator("h1")).toHaveText("People");
 
 	const phone = await joinOnPhone(browser, platform, room.join_code, "Bo");
 	await phone.goto("/");
-	await expect(entriesOf(phone)).toHaveText(["Home", "Progress", "Rooms"]);
+	await expect(entriesOf(phone)).toHaveText(ENTRIES);
 	await send(page, platform, `/api/rooms/${room.id}/sessions`, { name: "Week 1", plan: PLAN });
 	await expect(phone.getByRole("heading", { level: 2 })).toHaveText([
 		"Week 1",

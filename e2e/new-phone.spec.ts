@@ -83,9 +83,7 @@ test("a guest follows the guide to a new phone, with a code and then with the li
 	const phone = await newPhone();
 	await test.step("the link signs the new phone in, also after a scanner has opened it", async () => {
 		await old.goto("/");
-		await button(old, "Menu").click();
-		await inspect(old, "menu");
-		await link(old, "Continue on another device").click();
+		await link(old, "Settings").click();
 		await button(old, "Show code").click();
 		await button(old, "Copy link").click();
 		await inspect(old, "code");

@@ -12,11 +12,12 @@ const MIN_TARGET_PX = 44;
 test("a phone navigates with the bottom bar and scrolls through time by tapping", async ({ page }) => {
 	await page.setViewportSize({ width: 390, height: 844 });
 	await openSettled(page, "/");
-	for (const title of ["Lobby", "Sense", "Sensors", "Simulator"]) {
-		const name = title.toLowerCase();
+	const titles = { lobby: "Lobby", sense: "This device", sensors: "Sensors", simulator: "Simulator" };
+	for (const [name, title] of Object.entries(titles)) {
 		await navigateTo(page, name);
 		await expect(page.locator("h1")).toHaveText(title);
-		await expect(page.getByTestId(`bar-${name}`)).toHaveAttribute("aria-current", "page");
+		await expect(page.getByTestId(`tab-${name}`)).toHaveAttribute("aria-current", "page");
+		await expect(page.getByTestId(`tab-${name}`)).toBeInViewport({ ratio: 0.95 });
 	}
 	await navigateTo(page, "sensors");
 	await page.getByTestId("sensor-row").first().click();

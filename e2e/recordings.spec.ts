@@ -13,6 +13,7 @@ test("a recording can be renamed, replayed as live sensors, opened and played ba
 	}
 	await page.goto(lobby("rec-"));
 	await page.getByTestId("record").click();
+	await page.getByTestId("record-start").click();
 	const stop = page.getByTestId("record-stop");
 	await expect(stop).toContainText(/[2-9](\.\d)? s/);
 	await stop.click();
@@ -66,6 +67,7 @@ test("a recording replays without its deleted sensor, and deleting it allows a n
 	await expect(page.getByTestId("tile")).toHaveCount(2);
 	await page.getByTestId("time-freeze").click();
 	await page.getByTestId("record").click();
+	await page.getByTestId("record-start").click();
 	await expect(page.getByTestId("record-stop")).toBeVisible();
 	await expect(page.getByTestId("time-live")).toHaveAttribute("aria-pressed", "true");
 	await send("twice-stays");

@@ -20,6 +20,7 @@ test("a room's recording gains a latecomer, whose signals stay readable after a 
 	).json();
 	await page.goto(`/rooms/${room.id}`);
 	await page.getByTestId("record").click();
+	await page.getByTestId("record-start").click();
 	await expect(page.getByTestId("record-stop")).toBeVisible();
 
 	const guest = await browser.newContext({ baseURL: platform.url });

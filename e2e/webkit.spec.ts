@@ -66,9 +66,7 @@ test("WebKit joins a room, and shows the stage, a report and a menu", async ({ p
 	);
 	await webkit.click(byTestId("report-details"));
 	await expectText("report-person").toMatch(/paced\s*64/);
-	const menuHeight = async (): Promise<number> => (await webkit.size("#more-pages")).height;
-	expect(await menuHeight()).toBe(0);
-	await webkit.click(byTestId("bar-more"));
-	await expect.poll(menuHeight).toBeGreaterThan(0);
+	await webkit.click(byTestId("bar-settings"));
+	await expectText("tab-my-data").toMatch(/My data/);
 	expect(await webkit.errors()).toEqual([]);
 });

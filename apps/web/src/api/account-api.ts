@@ -103,6 +103,15 @@ export const accountApi = {
 	resendConfirmation: (email: string, callbackURL: string) =>
 		post("/api/auth/send-verification-email", { email, callbackURL }),
 	setPassword: (password: string) => post("/api/auth/set-password", { password }),
+	hasPassword: async () =>
+		(await rest.request<{ providerId: string }[]>("/api/auth/list-accounts")).some(
+			({ providerId }) => providerId === "credential",
+		),
+	/** Also signs the other devices out. The library's own option for that would replace this session too. */
+	changePassword: async (currentPassword: string, newPassword: string) => {
+		await post("/api/auth/change-password", { currentPassword, newPassword });
+		await post("/api/auth/revoke-other-sessions");
+	},
 	/** Makes the signed-in user, or a new account, the platform's first admin. */
 	becomeFirstAdmin: (token: string, account?: { name: string; email: string; password: string }) =>
 		post("/api/auth/first-admin", { token, account }),

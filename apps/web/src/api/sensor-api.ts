@@ -99,6 +99,7 @@ export const sensorApi = {
 		const query = new URLSearchParams(Object.entries(range).map(([key, value]) => [key, String(value)]));
 		return rest.request(at(id, `/samples?clock=server&${query}`), { method: "DELETE" });
 	},
+	remove: (id: string) => rest.request(at(id), { method: "DELETE" }),
 	removeNotes: (id: string) => rest.request(at(id, "/notes"), { method: "DELETE" }),
 	shiftSamples: (id: string, body: SampleRange & { by_ms: number }) =>
 		rest.request(at(id, "/samples/shift?clock=server"), { method: "POST", body }),

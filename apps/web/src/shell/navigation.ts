@@ -1,80 +1,86 @@
 import Activity from "@lucide/svelte/icons/activity";
-import Bell from "@lucide/svelte/icons/bell";
 import CalendarClock from "@lucide/svelte/icons/calendar-clock";
-import ChartNoAxesColumn from "@lucide/svelte/icons/chart-no-axes-column";
-import CircleDot from "@lucide/svelte/icons/circle-dot";
-import CircleQuestionMark from "@lucide/svelte/icons/circle-question-mark";
 import CircleUser from "@lucide/svelte/icons/circle-user";
 import DoorOpen from "@lucide/svelte/icons/door-open";
-import Gauge from "@lucide/svelte/icons/gauge";
 import House from "@lucide/svelte/icons/house";
-import MonitorSmartphone from "@lucide/svelte/icons/monitor-smartphone";
-import Rows3 from "@lucide/svelte/icons/rows-3";
-import Sigma from "@lucide/svelte/icons/sigma";
-import Smartphone from "@lucide/svelte/icons/smartphone";
 import TrendingUp from "@lucide/svelte/icons/trending-up";
-import UsersRound from "@lucide/svelte/icons/users-round";
 import type { Component } from "svelte";
 import { person } from "../stores/account/me.svelte.ts";
 import { usage } from "../stores/account/usage.svelte.ts";
 import type { PageName } from "../stores/navigation/route-match.ts";
 import { router } from "../stores/navigation/router.svelte.ts";
 
-/** An entry of the main navigation. */
-export interface NavEntry {
+/** A page that the navigation links to. */
+export interface NavTab {
 	readonly href: string;
 	readonly label: string;
 	readonly page: PageName;
-	readonly icon: Component;
+	/** Limits who is offered the tab. It grants nothing. */
+	readonly onlyFor?: "hosts" | "operators";
 }
 
-const FOR_EVERYONE = [
-	{ href: "/", label: "Home", page: "home", icon: House },
-	{ href: "/progress", label: "Progress", page: "progress", icon: TrendingUp },
-	{ href: "/rooms", label: "Rooms", page: "rooms", icon: DoorOpen },
-] as const;
+/** An entry of the main navigation. It opens its first tab. */
+interface NavSection {
+	readonly label: string;
+	readonly icon: Component;
+	readonly tabs: readonly [NavTab, ...NavTab[]];
+}
 
-const FOR_HOSTS = [
-	{ href: "/people", label: "People", page: "people", icon: UsersRound },
-	{ href: "/sessions", label: "Sessions", page: "sessions", icon: CalendarClock },
-] as const;
+/** The main navigation. Six entries fill a phone's bar, so a new page becomes a tab of one of them. */
+export const SECTIONS = [
+	{ label: "Home", icon: House, tabs: [{ href: "/", label: "Home", page: "home" }] },
+	{
+		label: "Progress",
+		icon: TrendingUp,
+		tabs: [
+			{ href: "/progress", label: "Your progress", page: "progress" },
+			{ href: "/people", label: "People", page: "people", onlyFor: "hosts" },
+		],
+	},
+	{ label: "Rooms", icon: DoorOpen, tabs: [{ href: "/rooms", label: "Rooms", page: "rooms" }] },
+	{
+		label: "Sensors",
+		icon: Activity,
+		tabs: [
+			{ href: "/sensors", label: "Sensors", page: "sensors" },
+			{ href: "/lobby", label: "Lobby", page: "lobby" },
+			{ href: "/alarms", label: "Alarms", page: "alarms" },
+			{ href: "/formulas", label: "Formulas", page: "formulas" },
+			{ href: "/sense", label: "This device", page: "sense" },
+		],
+	},
+	{
+		label: "History",
+		icon: CalendarClock,
+		tabs: [
+			{ href: "/sessions", label: "Sessions", page: "sessions" },
+			{ href: "/recordings", label: "Recordings", page: "recordings" },
+		],
+	},
+	{
+		label: "Settings",
+		icon: CircleUser,
+		tabs: [
+			{ href: "/settings", label: "Settings", page: "settings" },
+			{ href: "/my-data", label: "My data", page: "my-data" },
+			{ href: "/help", label: "Help", page: "help" },
+			{ href: "/admin/dashboard", label: "Operations", page: "admin", onlyFor: "operators" },
+			{ href: "/simulator", label: "Simulator", page: "simulator", onlyFor: "operators" },
+		],
+	},
+] as const satisfies readonly NavSection[];
 
-export const SENSOR_TOOLS = [
-	{ href: "/lobby", label: "Lobby", page: "lobby", icon: Activity },
-	{ href: "/sense", label: "Sense", page: "sense", icon: Smartphone },
-	{ href: "/sensors", label: "Sensors", page: "sensors", icon: Rows3 },
-	{ href: "/formulas", label: "Formulas", page: "formulas", icon: Sigma },
-	{ href: "/alarms", label: "Alarms", page: "alarms", icon: Bell },
-	{ href: "/recordings", label: "Recordings", page: "recordings", icon: CircleDot },
-] as const;
-
-/** Shown only to operators. */
-export const ADMIN_PAGES = [
-	{ href: "/simulator", label: "Simulator", page: "simulator", icon: ChartNoAxesColumn },
-	{ href: "/admin/dashboard", label: "Operations", page: "admin", icon: Gauge },
-] as const;
-
-export const HELP = { href: "/help", label: "Help", page: "help", icon: CircleQuestionMark } as const;
-export const SETTINGS = { href: "/settings", label: "Settings", page: "settings", icon: CircleUser } as const;
-export const OTHER_DEVICE = {
-	href: "/settings/devices",
-	label: "Continue on another device",
-	page: "other-device",
-	icon: MonitorSmartphone,
-} as const;
-
-/** The entries that every user can open, even if the navigation does not show them. */
-export const OPEN_TO_ALL = [...FOR_EVERYONE, ...FOR_HOSTS, ...SENSOR_TOOLS, HELP] as const;
-
-/** The entry to which each other page belongs. */
+/** The tab to which each other page belongs. */
 const PART_OF: Partial<Record<PageName, PageName>> = {
 	sensor: "sensors",
 	compare: "sensors",
-	conditions: "sensors",
 	statistics: "sensors",
 	formula: "formulas",
 	messages: "sensors",
 	board: "sensors",
+	conditions: "recordings",
+	report: "sessions",
+	"other-device": "settings",
 	resources: "admin",
 	"iroh-gossip": "admin",
 	room: "rooms",
@@ -83,18 +89,21 @@ const PART_OF: Partial<Record<PageName, PageName>> = {
 	session: "rooms",
 };
 
-/** Returns the entries that are outside any group. */
-export const mainEntries = (): readonly NavEntry[] =>
-	usage.isHost ? [...FOR_EVERYONE, ...FOR_HOSTS] : FOR_EVERYONE;
-
-/** Whether to highlight an entry for the current page. */
-export function isCurrent(entry: NavEntry, page: PageName | undefined): boolean {
-	return page !== undefined && entry.page === sectionOf(page);
-}
-
-function sectionOf(page: PageName): PageName {
-	if (page === "report" || page === "sessions") return usage.isHost ? "sessions" : "progress";
-	if (page !== "progress") return PART_OF[page] ?? page;
+/** Returns the page of the tab that contains a page. */
+export function tabOf(page: PageName | undefined): PageName | undefined {
+	if (page !== "progress") return page && (PART_OF[page] ?? page);
 	const personId = router.query.get("person");
 	return personId === null || personId === person.me?.id ? "progress" : "people";
+}
+
+/** Whether a section contains a page. */
+export const contains = ({ tabs }: NavSection, page: PageName | undefined): boolean =>
+	tabs.some((tab) => tab.page === tabOf(page));
+
+/** Returns the tabs to show above a page. A page about one thing, such as a sensor, has none. */
+export function tabsAbove(page: PageName | undefined): NavTab[] {
+	const section = SECTIONS.find(({ tabs }: NavSection) => tabs.some((tab) => tab.page === page));
+	const offered = { hosts: usage.isHost, operators: person.isOperator };
+	const tabs: readonly NavTab[] = section?.tabs ?? [];
+	return tabs.filter((tab) => tab.page === page || tab.onlyFor === undefined || offered[tab.onlyFor]);
 }

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { person } from "../stores/account/me.svelte.ts";
 import { session } from "../stores/session.svelte.ts";
 import { delivery } from "../stores/streams/delivery.svelte.ts";
 
@@ -15,7 +16,9 @@ const open = $derived(session.state === "open");
 	<span class="dot" class:open></span>
 	<div>
 		<b class="font-semibold">{words[session.state]}</b>
-		<small class="block text-caption">{open ? delivery.text : "No live values until reconnected"}</small>
+		{#if !open || !person.me?.is_guest}
+			<small class="block text-caption">{open ? delivery.text : "No live values until reconnected"}</small>
+		{/if}
 	</div>
 </div>
 

@@ -5,7 +5,6 @@ import PrivacyNotices from "../features/privacy/privacy-notices.svelte";
 import { pageCode } from "../routes/page-code.svelte.ts";
 import { person } from "../stores/account/me.svelte.ts";
 import { myRooms } from "../stores/account/my-rooms.svelte.ts";
-import { usage } from "../stores/account/usage.svelte.ts";
 import { callNow } from "../stores/call-now.svelte.ts";
 import { changes } from "../stores/changes.svelte.ts";
 import { isPublicPage } from "../stores/navigation/route-match.ts";
@@ -18,25 +17,19 @@ import AccessGate from "./access-gate.svelte";
 import BottomBar from "./bottom-bar.svelte";
 import ConnectionBanner from "./connection-banner.svelte";
 import { keepFocus } from "./keep-focus.ts";
-import { isCurrent, SENSOR_TOOLS } from "./navigation.ts";
 import NotFound from "./not-found.svelte";
 import PageAnnouncer from "./page-announcer.svelte";
 import PageError from "./page-error.svelte";
 import PageUnavailable from "./page-unavailable.svelte";
 import PaletteHost from "./palette/palette-host.svelte";
 import RoomSharing from "./room-sharing.svelte";
+import SectionTabs from "./section-tabs.svelte";
 import SharingNote from "./sharing-note.svelte";
 import SideNav from "./side-nav.svelte";
 
 const match = $derived(router.match);
 const page = $derived(match?.page);
 const userId = $derived(person.me?.id);
-const isSensorTool = $derived(SENSOR_TOOLS.some((entry) => isCurrent(entry, page)));
-$effect(() => {
-	// A group that the user has collapsed stays collapsed.
-	if (isSensorTool && userId !== undefined && usage.sensorTools.value === undefined)
-		usage.sensorTools.choose("open");
-});
 // The previous page may have created or joined a room, and a request during an outage has failed.
 $effect(() => {
 	staleness.ticks;
@@ -104,6 +97,7 @@ const code = $derived(page === undefined ? undefined : pageCode.of(page === "ses
 						{/snippet}
 					</OnDemand>
 				{/if}
+				<SectionTabs {page} />
 				{@render content()}
 			</main>
 			<BottomBar {page} />
@@ -159,7 +153,7 @@ const code = $derived(page === undefined ? undefined : pageCode.of(page === "ses
 	grid-template-columns: minmax(0, 1fr);
 }
 
-:global(:root:fullscreen) .app > :global(nav) {
+:global(:root:fullscreen) :is(.app, main) > :global(nav) {
 	display: none;
 }
 

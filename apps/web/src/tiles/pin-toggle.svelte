@@ -1,5 +1,5 @@
 <script lang="ts">
-import Pin from "@lucide/svelte/icons/pin";
+import Gauge from "@lucide/svelte/icons/gauge";
 import { pins } from "../stores/attention/pins.svelte.ts";
 
 interface Props {
@@ -19,16 +19,16 @@ const pinned = $derived(pins.has(sensorId));
 	type="button"
 	class={compact ? "pin tile-tool" : "btn btn-sm pin"}
 	aria-pressed={pinned}
-	aria-label="Pin {name}"
+	aria-label="Full rate for {name}"
 	title={pinned
-		? "Pinned: the device sends at full rate, even while this tab is hidden"
-		: "Pin to make the device send at full rate, even while this tab is hidden"}
+		? "The device sends at full rate, even while this tab is hidden"
+		: "Make the device send at full rate, even while this tab is hidden"}
 	data-testid="pin"
 	onclick={() => pins.toggle(sensorId)}
 >
-	<Pin size={compact ? 14 : 16} fill={pinned ? "currentColor" : "none"} aria-hidden="true" />
+	<Gauge size={compact ? 14 : 16} strokeWidth={pinned ? 3 : 2} aria-hidden="true" />
 	{#if !compact}
-		<span>Pin</span>
+		<span>Full rate</span>
 	{/if}
 </button>
 

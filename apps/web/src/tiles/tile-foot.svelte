@@ -5,6 +5,7 @@ import { storedUnit } from "../charts/readout/field-unit.ts";
 import { batteryLevel } from "../charts/readout/primary-attribute.ts";
 import type { TileFacts, TileSubject } from "../charts/readout/tile-facts.ts";
 import { shownFields } from "../charts/readout/value-text.ts";
+import { person } from "../stores/account/me.svelte.ts";
 import { viewClock } from "../stores/clock/view-clock.svelte.ts";
 import { word } from "../text/word.ts";
 import AlertTag from "./alert-tag.svelte";
@@ -42,7 +43,9 @@ const beyond = $derived.by(() => {
 	const at = viewClock.mode === "live" ? buffer.lastTime : viewClock.end();
 	return limitViolationText(buffer.valueAt(at, field), unit, limits);
 });
-const reduced = $derived(facts.reduced && facts.state === "live");
+/** The note of a fast signal that is live has only its rate and delay. */
+const hasNote = $derived(facts.state !== "live" || subject.isSlow || person.maintains(subject.sensor));
+const reduced = $derived(hasNote && facts.reduced && facts.state === "live");
 </script>
 
 <div class="foot hstack relative gap-2.5 min-h-5.5 min-w-0 text-caption">
@@ -67,7 +70,7 @@ const reduced = $derived(facts.reduced && facts.state === "live");
 		class:reduced
 		title={reduced ? "Reduced sample rate because attention is low or the server is busy" : undefined}
 	>
-		{facts.note}
+		{hasNote ? facts.note : ""}
 	</span>
 </div>
 

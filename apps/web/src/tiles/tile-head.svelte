@@ -2,6 +2,7 @@
 import { attributeLabel, catalogued, secondaryAttribute } from "../charts/readout/primary-attribute.ts";
 import type { TileFacts, TileSubject } from "../charts/readout/tile-facts.ts";
 import { sampleText, shownFields } from "../charts/readout/value-text.ts";
+import { person } from "../stores/account/me.svelte.ts";
 import { viewClock } from "../stores/clock/view-clock.svelte.ts";
 import { directory } from "../stores/directory.svelte.ts";
 import { sensorHref } from "../stores/navigation/route-match.ts";
@@ -75,7 +76,9 @@ const headline = $derived(showsHeartRate ? (secondaryText ?? { text: "—", unit
 			{sensor.sensor_name}
 		</a>
 		<small class="text-caption truncate">
-			{sensor.connector_name === sensor.sensor_name ? label : `${sensor.connector_name} · ${label}`}
+			{sensor.connector_name === sensor.sensor_name || !person.maintains(sensor)
+				? label
+				: `${sensor.connector_name} · ${label}`}
 		</small>
 	</div>
 	{#if hasReadableValue}

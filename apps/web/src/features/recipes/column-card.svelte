@@ -1,11 +1,12 @@
 <script lang="ts">
 import type { Finding, PreviewedSignal, RecipeColumn } from "@sensocto/formats";
-import { CATALOGUE, LIMITS, NUMERIC, OTHER_NUMBER, phraseText, STRUCTURED } from "@sensocto/protocol";
+import { LIMITS, NUMERIC, OTHER_NUMBER, phraseText } from "@sensocto/protocol";
 import { word } from "../../text/word.ts";
 import OptionChoice from "./option-choice.svelte";
 import OptionInput from "./option-input.svelte";
 import { parseCodes, parseStates, statesText, withCodes } from "./recipe-edits.ts";
 import SignalPreview from "./signal-preview.svelte";
+import { typeChoices } from "./type-choices.ts";
 
 interface Props {
 	readonly field: string;
@@ -18,20 +19,36 @@ interface Props {
 	readonly isMapping: boolean;
 	/** Whether the column is a number that a board prints, which has no preview or states. */
 	readonly isBoard?: boolean;
+	/** Whether to hide the settings that few columns need, until the user asks for them. */
+	readonly isBrief?: boolean;
+	/** The types of the source's signals. */
+	readonly usedTypes?: ReadonlySet<string>;
 	readonly change: (changes: RecipeColumn) => void;
 }
 
-const { change, column, field, findings, isBoard = false, isMapping, showsSensor, signals }: Props = $props();
+const {
+	change,
+	column,
+	field,
+	findings,
+	isBoard = false,
+	isBrief = false,
+	isMapping,
+	showsSensor,
+	signals,
+	usedTypes = new Set(),
+}: Props = $props();
 
 /** Maximum number of sensors that are plotted. */
 const MAX_PLOTS = 3;
 
 const first = $derived(signals[0]);
-const types = $derived(
-	[...new Set([NUMERIC, STRUCTURED, ...CATALOGUE])]
-		.filter((each) => each !== OTHER_NUMBER && (each.shape === "scalar" || each.type === first?.type))
-		.map(({ title, type }) => [type, word(title)] as const)
-		.sort(([, a], [, b]) => a.localeCompare(b)),
+const types = $derived(typeChoices(usedTypes, first?.type));
+let isExpanded = $state(false);
+const showsAll = $derived(
+	!isBrief ||
+		isExpanded ||
+		[column.factor, column.offset, column.missing, column.states].some((each) => each !== undefined),
 );
 </script>
 
@@ -91,34 +108,44 @@ const types = $derived(
 					/>
 				</div>
 			{/if}
-			<OptionInput
-				label="Factor"
-				step="any"
-				placeholder="1"
-				value={column.factor}
-				onNumber={(factor) => change({ factor })}
-			/>
-			<OptionInput
-				label="Offset"
-				step="any"
-				placeholder="0"
-				value={column.offset}
-				onNumber={(offset) => change({ offset })}
-			/>
-			{#if !isMapping}
+			{#if showsAll}
 				<OptionInput
-					label="Missing (0; n/a)"
-					value={column.missing?.join("; ")}
-					onText={(text) => change({ missing: text === undefined ? undefined : parseCodes(text) })}
+					label="Factor"
+					step="any"
+					placeholder="1"
+					value={column.factor}
+					onNumber={(factor) => change({ factor })}
 				/>
-			{/if}
-			{#if !isMapping && !isBoard}
 				<OptionInput
-					label="States (on=1; off=0)"
-					value={statesText(column.states)}
-					validate={(text) => (parseStates(text) ? "" : word("Enter states such as on=1; off=0"))}
-					onText={(text) => change({ states: text === undefined ? undefined : parseStates(text) })}
+					label="Offset"
+					step="any"
+					placeholder="0"
+					value={column.offset}
+					onNumber={(offset) => change({ offset })}
 				/>
+				{#if !isMapping}
+					<OptionInput
+						label="Missing (0; n/a)"
+						value={column.missing?.join("; ")}
+						onText={(text) => change({ missing: text === undefined ? undefined : parseCodes(text) })}
+					/>
+				{/if}
+				{#if !isMapping && !isBoard}
+					<OptionInput
+						label="States (on=1; off=0)"
+						value={statesText(column.states)}
+						validate={(text) => (parseStates(text) ? "" : word("Enter states such as on=1; off=0"))}
+						onText={(text) => change({ states: text === undefined ? undefined : parseStates(text) })}
+					/>
+				{/if}
+			{:else}
+				<button
+					type="button"
+					class="btn btn-ghost btn-sm col-span-full justify-self-start"
+					onclick={() => (isExpanded = true)}
+				>
+					More settings
+				</button>
 			{/if}
 		</div>
 	{/if}

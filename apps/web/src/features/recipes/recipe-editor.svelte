@@ -9,7 +9,9 @@ import ColumnCard from "./column-card.svelte";
 import { extentOf, type Preview } from "./preview.ts";
 import { withColumn } from "./recipe-edits.ts";
 import RecipeSettings from "./recipe-settings.svelte";
+import SeveralTypes from "./several-types.svelte";
 import SourceView from "./source-view.svelte";
+import { typeChoices } from "./type-choices.ts";
 
 interface Props {
 	readonly recipe: Recipe;
@@ -28,6 +30,9 @@ const { actions, change, isFile, mapping, preview, recipe, submit }: Props = $pr
 
 /** Number of columns that are listed at a time. */
 const PAGE = 20;
+
+/** With more columns than this, each shows only its main settings. */
+const FEW = 4;
 
 const localTime = perLocale(
 	(locale) => new Intl.DateTimeFormat(locale, { dateStyle: "medium", timeStyle: "long" }),
@@ -61,6 +66,13 @@ const isIdle = ([field, own]: (typeof all)[number]): boolean =>
 	own.length === 0 && field !== edited && !chosen.get(field)?.skip;
 const idle = $derived(all.filter(isIdle));
 const columns = $derived([...all.filter((column) => !isIdle(column)), ...(showsIdle ? idle : [])]);
+
+const usedTypes = $derived(new Set(signals.map(({ type }) => type)));
+const storedFields = $derived(all.filter(([, own]) => own.length > 0).map(([field]) => field));
+
+function setType(fields: readonly string[], type: string | undefined): void {
+	change(fields.reduce((changed, field) => withColumn(changed, field, { type }), recipe));
+}
 
 function changeColumn(field: string, changes: RecipeColumn): void {
 	// A column among the idle ones is already in view, and must not move.
@@ -114,6 +126,9 @@ function onsubmit(event: SubmitEvent): void {
 			{#each new Set(notes) as note (note)}
 				<p>{note}</p>
 			{/each}
+			{#if storedFields.length > FEW && mapping === undefined}
+				<SeveralTypes fields={storedFields} choices={typeChoices(usedTypes)} apply={setType} />
+			{/if}
 			{#each columns as [field, own], index (field)}
 				{@const found = findings.filter(({ signal }) => own.some(({ name }) => name === signal))}
 				{#if index < shown || (found.length > 0 && findings.length <= PAGE)}
@@ -123,6 +138,8 @@ function onsubmit(event: SubmitEvent): void {
 						signals={own}
 						findings={found}
 						showsSensor={sensors > 1}
+						isBrief={all.length > FEW}
+						{usedTypes}
 						isMapping={mapping !== undefined}
 						change={(changes) => changeColumn(field, changes)}
 					/>

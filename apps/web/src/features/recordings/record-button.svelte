@@ -4,17 +4,17 @@ import Square from "@lucide/svelte/icons/square";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import type { Recording } from "../../api/recording-api.ts";
 import { person } from "../../stores/account/me.svelte.ts";
-import { viewClock } from "../../stores/clock/view-clock.svelte.ts";
 import { pulse } from "../../stores/pulse.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
-import { dateTimeText } from "../../text/date-text.ts";
 import { duration } from "../../text/duration.ts";
+import DialogButton from "../../ui/dialog-button.svelte";
+import OnDemand from "../../ui/on-demand.svelte";
 import Problem from "../../ui/problem.svelte";
 import { activeRecording } from "./active-recording.svelte.ts";
 import StorageNotice from "./storage-notice.svelte";
 
 interface Props {
-	/** Ids of the sensors to record. */
+	/** Ids of the sensors to suggest. */
 	sensors: readonly string[];
 	/** A room whose later sensors are recorded too. */
 	roomId?: string | undefined;
@@ -40,13 +40,6 @@ const length = $derived.by(() => {
 	pulse.tick;
 	return now === null ? "" : duration(session.serverNow() - Date.parse(now.from));
 });
-function begin(): Promise<void> {
-	// Go live so that new annotations fall inside the recording.
-	viewClock.goLive();
-	return attempt.run(() =>
-		activeRecording.begin(`${name}, ${dateTimeText(session.serverNow())}`, sensors, roomId),
-	);
-}
 </script>
 
 {#if now}
@@ -62,10 +55,21 @@ function begin(): Promise<void> {
 	</button>
 	<StorageNotice class="max-w-sm" />
 {:else if mayRecord && (sensors.length > 0 || roomId !== undefined)}
-	<button type="button" class="btn btn-sm" aria-label="Record" data-testid="record" onclick={begin}>
-		<Circle size={13} fill="currentColor" aria-hidden="true" />
-		<span>Record</span>
-	</button>
+	<DialogButton
+		label="Record"
+		icon={Circle}
+		text="Record"
+		testid="record"
+		buttonClass="btn btn-sm min-h-9 phone:touch-square [&>svg]:fill-current [&>svg]:text-(--crit)"
+	>
+		{#snippet children(close)}
+			<OnDemand load={() => import("./record-form.svelte")} {close}>
+				{#snippet children(RecordForm)}
+					<RecordForm {sensors} {roomId} {name} {close} />
+				{/snippet}
+			</OnDemand>
+		{/snippet}
+	</DialogButton>
 {/if}
 {#if done && !now}
 	<a class="btn btn-sm btn-ghost" href="/reports/{done.id}" data-testid="recorded"> View recording </a>
@@ -85,11 +89,6 @@ function begin(): Promise<void> {
 	.btn {
 		min-width: var(--touch);
 		min-height: var(--touch);
-	}
-
-	/* Show only the icon where space is tight. */
-	span {
-		display: none;
 	}
 }
 </style>

@@ -1,3 +1,4 @@
+import type { SensorSummary } from "@sensocto/protocol";
 import type { Threshold } from "@sensocto/protocol/schemas";
 import { expect, it } from "vitest";
 import type { Concern } from "../../tiles/attention-list.ts";
@@ -42,5 +43,27 @@ it("leaves out a silence that the user ignores, but never suspended limits", () 
 	const suspended = { state: "cannot_check", reason: "other_unit" };
 	expect(texts([threshold("Tank", OVERDUE, never), threshold("Kiln", suspended, never)])).toEqual([
 		"Cannot check: Level of Kiln",
+	]);
+});
+
+it("gives a device that was switched off one line, which names the rest", () => {
+	const seenAt: Record<string, number> = { EEG: 0, EMG: 900, Markers: 2_000, Earlier: -600_000 };
+	const sensorOf = (id: string) =>
+		({
+			sensor_name: id,
+			connector_id: id in seenAt ? "amplifier" : id,
+			last_seen_at: seenAt[id] ?? 0,
+			status: "offline",
+			attributes: [],
+		}) as unknown as SensorSummary;
+	const offline = ["EEG", "EMG", "Markers", "Earlier", "Belt"].map((id) => concern(id, "offline"));
+	expect(attentionItems([], offline, sensorOf).map(({ detail, text }) => [text, detail])).toEqual([
+		["EEG, offline", "Also affected (2): EMG, Markers"],
+		["Earlier, offline", undefined],
+		["Belt, offline", undefined],
+	]);
+	const alarms = ["Cz", "Pz"].map((id) => threshold("EEG", OVERDUE, { id, attribute_id: id }));
+	expect(attentionItems(alarms, offline.slice(0, 3), sensorOf)).toMatchObject([
+		{ kind: "unchecked", isDismissible: false, detail: expect.stringMatching(/\(3\).*Pz.*EMG, Markers/) },
 	]);
 });

@@ -51,7 +51,7 @@ $effect(() => {
 });
 const chosen = $derived(VIEWS.find(({ id }) => id === router.query.get("view"))?.id);
 const view = $derived(chosen ?? usage.homeView.value ?? (opensLive ? "live" : "next"));
-const hasBothViews = $derived(view === "live" || person.isOperator || usage.isMaker || usage.usesSensorTools);
+const hasBothViews = $derived(view === "live" || person.isOperator || usage.isMaker);
 const demoRoom = $derived(myRooms.all?.find(({ id, my_role }) => id === DEMO_ROOM_ID && my_role === "owner"));
 const groups = $derived(myRooms.groups.slice(0, MAX_GROUPS));
 const isFirstStart = $derived(chosen === undefined && usage.isNew);
@@ -110,9 +110,11 @@ $effect(() => {
 		<MergeCard isOffer />
 		<RunningSessions />
 		{#if view === "live"}
-			<p class="text-md text-soft">
-				Sensocto shows signals from any device live, stores them, and shares them with your group.
-			</p>
+			{#if directory.ids.length === 0}
+				<p class="text-md text-soft">
+					Sensocto shows signals from any device live, stores them, and shares them with your group.
+				</p>
+			{/if}
 			{#if person.isOperator}
 				<OnDemand load={() => import("./next-steps.svelte")}>
 					{#snippet children(NextSteps)}

@@ -1,7 +1,6 @@
 <script lang="ts">
 import type { ActionOptions } from "../../api/attempt.svelte.ts";
 import { sensorApi, type Visibility } from "../../api/sensor-api.ts";
-import AdminAccessNote from "../../features/privacy/admin-access-note.svelte";
 import { sensorHref } from "../../stores/navigation/route-match.ts";
 import SettingsCard from "../../ui/settings-card.svelte";
 import { holdsUploads, isPracticeSensor, type OwnSensor } from "./own-devices.ts";
@@ -66,7 +65,4 @@ async function setVisibility(chosen: Visibility): Promise<void> {
 			<p><a href={sensorHref(sensor.sensor_id)}>View, export or delete its data</a></p>
 		{/if}
 	{/each}
-	{#if sensors.some(({ rooms }) => rooms.length > 0)}
-		<AdminAccessNote />
-	{/if}
 </SettingsCard>

@@ -1,16 +1,14 @@
 <script lang="ts">
 import Trash2 from "@lucide/svelte/icons/trash-2";
-import type { GuidedSession } from "@sensocto/protocol/schemas";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { type Recording, recordingApi } from "../../api/recording-api.ts";
-import { reportHref, sessionApi } from "../../api/session-api.ts";
+import { reportHref } from "../../api/session-api.ts";
 import { recordedSensors } from "../../charts/compare/recorded-sensors.ts";
 import ExportSignals from "../../features/export/export-signals.svelte";
 import PageHeader from "../../features/page-header/page-header.svelte";
 import { activeRecording } from "../../features/recordings/active-recording.svelte.ts";
 import PlayLive from "../../features/replays/play-live.svelte";
 import PlayingNow from "../../features/replays/playing-now.svelte";
-import SessionList from "../../features/sessions/session-list.svelte";
 import { person } from "../../stores/account/me.svelte.ts";
 import { NamedSensors } from "../../stores/named-sensors.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
@@ -24,20 +22,13 @@ import Loading from "../../ui/loading.svelte";
 
 const attempt = new Attempt();
 let all = $state.raw<readonly Recording[]>();
-/** Sessions of other hosts. The sessions that the user started are among their recordings. */
-let attended = $state.raw<readonly GuidedSession[]>([]);
 const search = $derived(router.query.get("q") ?? "");
 const shown = $derived(all?.filter(({ name }) => name.toLowerCase().includes(search.toLowerCase())));
 const named = new NamedSensors(() => all?.flatMap(({ sensors }) => sensors) ?? []);
 
 const read = () =>
 	attempt.load(async () => {
-		const [own, sessions] = await Promise.all([
-			person.me?.is_guest ? [] : recordingApi.list(),
-			sessionApi.mine(),
-		]);
-		all = own;
-		attended = sessions.filter(({ id }) => !own.some((recording) => recording.id === id));
+		all = person.me?.is_guest ? [] : await recordingApi.list();
 	});
 $effect(() => {
 	activeRecording.now;
@@ -75,13 +66,7 @@ const lengthOf = ({ from, to }: Recording): number =>
 	{#if attempt.problem || shown === undefined}
 		<Loading problem={attempt.problem} />
 	{/if}
-	{#if attended.length > 0}
-		<section class="card-surface px-3.5 pt-3 pb-1">
-			<h2>Sessions that you took part in</h2>
-			<SessionList sessions={attended} />
-		</section>
-	{/if}
-	{#if all?.length === 0 && attended.length === 0}
+	{#if all?.length === 0}
 		<EmptyState title="No recordings yet">
 			To start a recording, select “Record” in the lobby, in a room or on a sensor's page. You can then view,
 			replay and compare it here.

@@ -28,7 +28,7 @@ $effect(() => {
 });
 </script>
 
-<PageHeader title="Sense" sub="This device as a sensor" />
+<PageHeader title="This device" sub="Use it as a sensor" />
 
 <div class="page vstack gap-3 w-full max-w-140 mx-auto my-0">
 	{#if there.length > 0}

@@ -2,7 +2,6 @@
 import { accessToken } from "../../api/access-token.ts";
 import { accountApi, type Me } from "../../api/account-api.ts";
 import { Attempt } from "../../api/attempt.svelte.ts";
-import { signInOptions } from "../../features/account/sign-in-options.svelte.ts";
 import { person } from "../../stores/account/me.svelte.ts";
 import SettingsCard from "../../ui/settings-card.svelte";
 import SignOutButton from "./sign-out-button.svelte";
@@ -58,9 +57,6 @@ const save = () =>
 	{/if}
 	{#if me.email !== null || isSignedIn}
 		<div class="flex flex-wrap gap-2">
-			{#if me.email !== null && signInOptions.current.mail !== "none"}
-				<a class="btn" href="/reset">Change password</a>
-			{/if}
 			<SignOutButton {attempt} />
 		</div>
 	{/if}

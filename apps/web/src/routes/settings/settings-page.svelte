@@ -13,6 +13,7 @@ import GuestCard from "./guest-card.svelte";
 import InvitationsCard from "./invitations-card.svelte";
 import MergeCard from "./merge-card.svelte";
 import OffersCard from "./offers-card.svelte";
+import PasswordCard from "./password-card.svelte";
 import ProfileCard from "./profile-card.svelte";
 import ProviderCard from "./provider-card.svelte";
 import SecurityCard from "./security-card.svelte";
@@ -25,6 +26,8 @@ const attempt = new Attempt();
 const me = $derived(person.me);
 /** Counts tokens revoked from the devices card. Each change reloads the tokens card. */
 let ended = $state(0);
+/** A new password signs the other devices out, so their list is loaded again. */
+let passwordChanges = $state(0);
 const hasAccount = $derived(me?.role === "user" || me?.role === "admin");
 </script>
 
@@ -39,11 +42,14 @@ const hasAccount = $derived(me?.role === "user" || me?.role === "admin");
 		<ProfileCard {me} />
 		<UnitsCard />
 		{#if me.email !== null}
+			<PasswordCard onchange={() => passwordChanges++} />
 			<SecurityCard />
 			{#if signInOptions.providerName !== undefined}
 				<ProviderCard provider={signInOptions.providerName} />
 			{/if}
-			<SignInCards isGuest={false} />
+			{#key passwordChanges}
+				<SignInCards isGuest={false} />
+			{/key}
 		{/if}
 		<DevicesCard tokenEnded={() => ended++} />
 		{#key ended}

@@ -1,13 +1,27 @@
 <script lang="ts">
 import type { Column, Row } from "./statistics-rows.ts";
 
-const { column, rows }: { column: Column; rows: readonly Row[] } = $props();
+interface Props {
+	column: Column;
+	rows: readonly Row[];
+	/** The minimum and the maximum. A level is drawn as a line in their band, whereas a total is a bar from zero. */
+	band?: readonly [min: Column, max: Column] | undefined;
+}
+
+const { column, rows, band }: Props = $props();
 
 const HEIGHT = 100;
 
-const known = $derived(column.values.filter(Number.isFinite));
-const low = $derived(Math.min(0, ...known));
-const high = $derived(Math.max(0, ...known));
+/** The lower and the upper end of each period's bar. */
+const spans = $derived(
+	column.values.map((value, index) =>
+		band ? band.map(({ values }) => values[index]!) : [Math.min(0, value), Math.max(0, value)],
+	),
+);
+// A held value can put the mean outside the extremes of the period's own samples.
+const known = $derived([...spans.flat(), ...column.values].filter(Number.isFinite));
+const low = $derived(Math.min(...known));
+const high = $derived(Math.max(...known));
 /** The period under the pointer, or else the last one with a value. */
 let selected = $derived(Math.max(0, column.values.findLastIndex(Number.isFinite)));
 
@@ -15,12 +29,18 @@ const yOf = (value: number): number => HEIGHT * (1 - (value - low) / (high - low
 
 /** One path draws all bars of a kind, because a year has 8 760 hours. A value of zero is a thin line. */
 function bars(isDoubtful: boolean): string {
-	const outlines = column.values.map((value, index) => {
-		if (Number.isNaN(value) || rows[index]!.isDoubtful !== isDoubtful) return "";
-		return `M${index + 0.15} ${yOf(Math.min(0, value))}V${yOf(Math.max(0, value)) - 0.5}h0.7V${yOf(Math.min(0, value))}z`;
+	const outlines = spans.map(([from, to], index) => {
+		if (Number.isNaN(from) || rows[index]!.isDoubtful !== isDoubtful) return "";
+		return `M${index + 0.15} ${yOf(from!)}V${yOf(to!) - 0.5}h0.7V${yOf(from!)}z`;
 	});
 	return outlines.join("");
 }
+
+const levels = $derived(
+	column.values
+		.map((value, index) => (Number.isNaN(value) ? "" : `M${index + 0.15} ${yOf(value)}h0.7`))
+		.join(""),
+);
 
 const resets = $derived(
 	rows.map(({ hasReset }, index) => (hasReset ? `M${index + 0.5} -4h0.001` : "")).join(""),
@@ -55,7 +75,7 @@ function select({ clientX, currentTarget }: PointerEvent & { currentTarget: Elem
 			onpointermove={select}
 		>
 			<rect x={selected} width="1" height={HEIGHT} fill="var(--surface-3)" />
-			<path d={bars(false)} fill="var(--s1)" />
+			<path d={bars(false)} fill="var(--s1)" fill-opacity={band ? 0.35 : 1} />
 			<path
 				d={bars(true)}
 				fill="var(--warn)"
@@ -63,6 +83,9 @@ function select({ clientX, currentTarget }: PointerEvent & { currentTarget: Elem
 				stroke="var(--warn)"
 				vector-effect="non-scaling-stroke"
 			/>
+			{#if band}
+				<path d={levels} stroke="var(--s1)" stroke-width="2.5" vector-effect="non-scaling-stroke" />
+			{/if}
 			<path
 				d={resets}
 				stroke="var(--text-1)"
@@ -77,7 +100,10 @@ function select({ clientX, currentTarget }: PointerEvent & { currentTarget: Elem
 		</div>
 	</div>
 	<div class="cluster gap-x-4 text-caption">
-		{#if rows.some(({ isDoubtful }) => isDoubtful)}
+		{#if band}
+			<span class="hstack gap-1.5"><i class="size-3 bg-(--s1)/35"></i>Minimum to maximum</span>
+		{/if}
+		{#if rows.some(({ isDoubtful, isEmpty }) => isDoubtful && !isEmpty)}
 			<span class="hstack gap-1.5"
 				><i class="size-3 border border-(--warn) bg-(--warn)/25"></i>Uncertain or incomplete</span
 			>

@@ -1,6 +1,6 @@
 <script lang="ts">
 import ScrollRegion from "../../ui/scroll-region.svelte";
-import type { Column, Row } from "./statistics-rows.ts";
+import { type Column, collapseEmpty, type Row } from "./statistics-rows.ts";
 
 const { columns, rows }: { columns: readonly Column[]; rows: readonly Row[] } = $props();
 
@@ -8,7 +8,8 @@ const { columns, rows }: { columns: readonly Column[]; rows: readonly Row[] } = 
 const ROWS_PER_PAGE = 750;
 
 let limit = $state(ROWS_PER_PAGE);
-const newestFirst = $derived([...rows.entries()].slice(-limit).reverse());
+const collapsed = $derived(collapseEmpty(rows));
+const newestFirst = $derived(collapsed.slice(-limit).reverse());
 </script>
 
 <ScrollRegion label="Table">
@@ -22,10 +23,10 @@ const newestFirst = $derived([...rows.entries()].slice(-limit).reverse());
 			</tr>
 		</thead>
 		<tbody>
-			{#each newestFirst as [index, { isDoubtful, label, notes }] (index)}
+			{#each newestFirst as [index, { isDoubtful, isEmpty, label, notes }] (index)}
 				<tr class="border-t border-line align-top *:px-2 *:py-1">
 					<th scope="row" class="text-left font-normal">
-						<span class="whitespace-nowrap">{label}</span>
+						<span class={{ "whitespace-nowrap": !isEmpty }}>{label}</span>
 						{#each notes as note (note)}
 							<span class="block text-xs whitespace-nowrap" class:text-warn={isDoubtful}>{note}</span>
 						{/each}
@@ -38,6 +39,6 @@ const newestFirst = $derived([...rows.entries()].slice(-limit).reverse());
 		</tbody>
 	</table>
 </ScrollRegion>
-{#if rows.length > limit}
+{#if collapsed.length > limit}
 	<button type="button" class="btn" onclick={() => (limit += ROWS_PER_PAGE)}>Show more</button>
 {/if}

@@ -61,7 +61,13 @@ const save = () => attempt.run(() => saveDownload(`${path}&format=csv`));
 	{@const rows = rowsOf(statistics)}
 	{@const column = columnOf(statistics, measure, type.hasFixedUnit)}
 	{#if column.values.some(Number.isFinite)}
-		<PeriodBars {column} {rows} />
+		<PeriodBars
+			{column}
+			{rows}
+			band={LEVELS.includes(measure)
+				? [columnOf(statistics, "min", type.hasFixedUnit), columnOf(statistics, "max", type.hasFixedUnit)]
+				: undefined}
+		/>
 	{:else if measure === "mean"}
 		<p>An angle has no mean.</p>
 	{/if}

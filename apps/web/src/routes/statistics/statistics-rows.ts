@@ -19,6 +19,8 @@ export interface Row {
 	/** Whether the period is uncertain or incomplete. */
 	readonly isDoubtful: boolean;
 	readonly hasReset: boolean;
+	/** Whether the period has no value of any measure. */
+	readonly isEmpty: boolean;
 }
 
 /** A period with less coverage is marked. */
@@ -52,7 +54,20 @@ export function rowsOf({ every, meter, periods }: SignalStatistics): Row[] {
 		notes: notesOf(period, isIncomplete(period)),
 		isDoubtful: period.uncertain === true || isIncomplete(period),
 		hasReset: Boolean(period.resets),
+		isEmpty: period.count === 0 && period.coverage === 0 && !period.increase && !period.uncertain,
 	}));
+}
+
+/** Returns the rows with their indexes. Each run of empty periods becomes one row. */
+export function collapseEmpty(rows: readonly Row[]): [index: number, row: Row][] {
+	const collapsed: [number, Row][] = [];
+	for (const [index, row] of rows.entries()) {
+		const last = collapsed.at(-1);
+		if (row.isEmpty && last?.[1].isEmpty)
+			last[1] = { ...row, label: [rows[last[0]]!.label, row.label].join(" – ") };
+		else collapsed.push([index, row]);
+	}
+	return collapsed;
 }
 
 export function columnOf(

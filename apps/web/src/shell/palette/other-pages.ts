@@ -1,5 +1,5 @@
 import type { PageName, PublicPage } from "../../stores/navigation/route-match.ts";
-import type { ADMIN_PAGES, OPEN_TO_ALL } from "../navigation.ts";
+import type { SECTIONS } from "../navigation.ts";
 
 /** A page that only the search lists. */
 interface OtherPage {
@@ -9,7 +9,7 @@ interface OtherPage {
 	readonly isForOperators?: true;
 }
 
-type InNavigation = (typeof OPEN_TO_ALL | typeof ADMIN_PAGES)[number]["page"];
+type InNavigation = (typeof SECTIONS)[number]["tabs"][number]["page"];
 
 /** The pages about one thing. The search finds that thing, or the page that lists it. */
 type WithId =
@@ -19,9 +19,7 @@ type WithId =
 export const OTHER_PAGES: Readonly<Record<Exclude<PageName, PublicPage | InNavigation | WithId>, OtherPage>> =
 	{
 		"new-room": { href: "/rooms/new", title: "New room", detail: "action" },
-		settings: { href: "/settings", title: "Settings", detail: "profile, sessions, access tokens" },
 		"other-device": { href: "/settings/devices", title: "Continue on another device", detail: "page" },
-		"my-data": { href: "/my-data", title: "My data", detail: "privacy, export, delete" },
 		"mobile-link": { href: "/mobile/link", title: "Connect a phone", detail: "page" },
 		board: { href: "/board", title: "Connect a board", detail: "Arduino, USB, Bluetooth" },
 		messages: { href: "/messages", title: "Unrecognised messages", detail: "map MQTT topics to signals" },

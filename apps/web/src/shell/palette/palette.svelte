@@ -153,6 +153,7 @@ function onkeydown(event: KeyboardEvent): void {
 			<Problem class="px-5 pt-2 pb-4.5" message={problem} />
 		{:else if items.length === 0}
 			<p class="px-5 pt-2 pb-4.5 text-soft" role="status">Nothing matches “{text}”.</p>
+			<a class="btn mx-5 mb-4.5" href="/help?q={encodeURIComponent(text)}" onclick={end}>Search the manual</a>
 		{/if}
 	</div>
 	<form method="dialog" class="modal-backdrop">

@@ -9,7 +9,36 @@ const CARDS = [
 	{ anchor: "modules-title", title: "Adaptive modules", keywords: "biomimetic" },
 ] as const;
 
-/** Returns the main cards of Operations, and the pages of the manual. */
+/** Tasks that have no page of their own. The link leads to the control, or to the part of the manual that names it. */
+const TASKS = [
+	{ title: "Change password", href: "/settings?password", keywords: "my,new,account" },
+	{
+		title: "Delete a sensor",
+		href: "/help/sensors#deleting-and-restoring",
+		keywords: "remove,restore,samples,device",
+	},
+	{ title: "Rename a sensor", href: "/help/sensors#renaming", keywords: "name,colour,hide,device" },
+	{
+		title: "Repair samples",
+		href: "/help/sensors#repairing-samples",
+		keywords: "rescale,shift,missing,undo",
+	},
+	{ title: "Transfer a sensor", href: "/help/sensors#transferring-a-sensor", keywords: "owner" },
+	{ title: "Import a file", href: "/help/files#import", keywords: "upload,csv,edf" },
+	{
+		title: "Export the shown lanes or events",
+		href: "/help/viewer#exporting",
+		keywords: "download,csv,edf,trigger,markers,signals",
+	},
+	{ title: "Record sensors", href: "/help/rooms#recordings", keywords: "start,recording" },
+	{
+		title: "Follow the room's video or 3D scene",
+		href: "/help/rooms#the-stage",
+		keywords: "watch,media,guest,phone",
+	},
+] as const;
+
+/** Returns common tasks, the main cards of Operations, and the pages of the manual. */
 export function topicItems(): PaletteItem[] {
 	const cards = CARDS.map(({ anchor, keywords, title }) => ({
 		id: anchor,
@@ -25,5 +54,12 @@ export function topicItems(): PaletteItem[] {
 		href: url,
 		keywords: html.replace(/<[^>]*>/g, ""),
 	}));
-	return person.isOperator ? [...cards, ...pages] : pages;
+	const tasks = TASKS.map(({ href, keywords, title }) => ({
+		id: href,
+		title: word(title),
+		detail: word(href.startsWith("/help") ? "Help" : "Settings"),
+		href,
+		keywords,
+	}));
+	return [...tasks, ...(person.isOperator ? cards : []), ...pages];
 }

@@ -1,3 +1,4 @@
+import type { SensorSummary } from "@sensocto/protocol";
 import { storeAccessToken } from "../../api/access-token.ts";
 import { accountApi, type Me } from "../../api/account-api.ts";
 import { ApiError } from "../../api/api-error.ts";
@@ -33,6 +34,11 @@ class Person {
 	get isOperator(): boolean {
 		const role = (this.#me ?? this.#before)?.role;
 		return role !== "user" && role !== "guest";
+	}
+
+	/** Whether the user looks after a sensor, and so has a use for its rates and delays. */
+	maintains({ owner_id }: Pick<SensorSummary, "owner_id">): boolean {
+		return this.isOperator || (this.#me !== undefined && owner_id === this.#me.id);
 	}
 
 	/** Whether the user is a guest or has an email address, unlike the local user and an operator token. */

@@ -8,8 +8,6 @@ import { StoredChoice } from "./stored-choice.svelte.ts";
 
 /** What the user does with Sensocto. It decides what Home and the navigation show first, and grants nothing. */
 class Usage {
-	/** Whether the navigation's group of sensor tools is open. Undefined until the user has used or toggled it. */
-	readonly sensorTools = new StoredChoice("sensor_tools", ["open", "closed"]);
 	/** What the user came to do. Undefined until they have answered the question of an empty server. */
 	readonly purpose = new StoredChoice("purpose", ["host", "practise", "devices"]);
 	/** The view of Home that the user selected last. */
@@ -50,11 +48,6 @@ class Usage {
 
 	get #runsServerWithoutRoom(): boolean {
 		return person.isOperator && myRooms.all?.length === 0;
-	}
-
-	get usesSensorTools(): boolean {
-		const choice = this.sensorTools.value;
-		return choice === undefined ? this.isMaker || this.exploresDemo : choice === "open";
 	}
 }
 

@@ -2,6 +2,7 @@
 import { unknownReason } from "../../../charts/readout/unknown-reason.ts";
 import { fieldText } from "../../../charts/readout/value-text.ts";
 import { missingInputText } from "../../../charts/trend/data/missing-inputs.ts";
+import { person } from "../../../stores/account/me.svelte.ts";
 import { session } from "../../../stores/session.svelte.ts";
 import { duration } from "../../../text/duration.ts";
 import { readableName } from "../../../text/readable-name.ts";
@@ -50,7 +51,7 @@ const states = $derived(
 		{#if facts.ageMs !== undefined}
 			<span class:text-warn={viewer.isWall && facts.state !== "live"}>{duration(facts.ageMs)} old</span>
 		{/if}
-	{:else if facts?.reduced}
+	{:else if facts?.reduced && person.maintains(signal.sensor)}
 		<span class="truncate">{facts.note}</span>
 	{/if}
 	{#each states as text (text)}

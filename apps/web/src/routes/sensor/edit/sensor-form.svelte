@@ -11,6 +11,7 @@ import {
 import { person } from "../../../stores/account/me.svelte.ts";
 import ClockCorrection from "./clock-correction.svelte";
 import ColorField from "./color-field.svelte";
+import DeleteSensor from "./delete-sensor.svelte";
 import EditForm from "./edit-form.svelte";
 import EditList from "./edit-list.svelte";
 import RemoveNotes from "./remove-notes.svelte";
@@ -113,3 +114,4 @@ function save(): Promise<SensorSummary> {
 <RemoveSamples {sensor} />
 <RemoveNotes sensorId={before.sensor_id} />
 <EditList {sensor} />
+<DeleteSensor {sensor} {close} />
