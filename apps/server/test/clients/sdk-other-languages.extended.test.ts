@@ -2,7 +2,7 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
-import { FaultProxy, findProgram, launchProcess } from "@sensocto/testkit";
+import { FaultProxy, findProgram, launchProcess, withSeed } from "@sensocto/testkit";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { AUTH_REQUIRED, Caller } from "../harness/access-fixture.ts";
 import { CrashRig } from "../harness/crash-rig.ts";
@@ -336,6 +336,13 @@ print(frame[["heartrate", "accelerometer.z", "note"]].to_json(orient="values", d
 			[null, null, "=a,b"],
 		]);
 	});
+
+	it("returns the values, types and descriptions of the NDJSON export for random signals", () =>
+		withSeed(async (rng) => {
+			const script = path.join(import.meta.dirname, "../harness/python-history.py");
+			const output = await outputOf(interpreter, "-W", "error", script, rig.url, String(rng.int(0, 2 ** 30)));
+			expect(output).toBe("18 equal frames\n");
+		}));
 
 	it("returns one signal as a series with its rate, in which pandas.NA is an unknown value", async () => {
 		const output = await python(`

@@ -6,8 +6,8 @@ import math
 import os
 import re
 import urllib.parse
-from collections.abc import Generator, Iterable, Iterator, Mapping
-from typing import TYPE_CHECKING, Any, Literal
+from collections.abc import Generator, Iterable, Mapping
+from typing import TYPE_CHECKING, Literal
 
 from ._common import Time, unix_ms
 from ._history import data_frame, series
@@ -100,7 +100,7 @@ class Client:
         attributes: str | Iterable[str] | None = None,
         *,
         duration_s: float | None = None,
-    ) -> Generator[Sample, None, None]:
+    ) -> Generator[Sample]:
         """Yields the last value of each attribute, and then every new sample. Reconnects as needed.
 
         Raises SensoctoError if a sensor is unknown or the token is invalid.
@@ -125,7 +125,16 @@ class Client:
         `filter` is an expression in `x` that the server applies to each numeric signal, such as `highpass(x, 0.5)`.
         The times are the device's own. With `clock="server"` or `every_ms`, they are corrected for its known clock offsets.
         """
-        return data_frame(self._export(sensor_id, attributes, start, end, every_ms, filter, clock))
+        query = {
+            "sensors": id_list(sensor_id),
+            "attributes": id_list(attributes),
+            "from": None if start is None else math.floor(unix_ms(start)),
+            "to": None if end is None else math.ceil(unix_ms(end)),
+            "every_ms": every_ms,
+            "filter": filter,
+            "clock": clock,
+        }
+        return data_frame(self._server, query)
 
     def series(
         self,
@@ -143,26 +152,5 @@ class Client:
         `attrs` has the signal's `sampling_rate_hz`, which is None if it has no known rate, and its unit and origin.
         `filter` and `clock` are as in `history`.
         """
-        return series(self._export(sensor_id, attribute, start, end, filter=filter, clock=clock), attribute, field)
-
-    def _export(
-        self,
-        sensor_id: str,
-        attributes: str | Iterable[str] | None,
-        start: Time | None,
-        end: Time | None,
-        every_ms: float | None = None,
-        filter: str | None = None,
-        clock: Literal["device", "server"] | None = None,
-    ) -> Iterator[dict[str, Any]]:
-        query = {
-            "sensors": id_list(sensor_id),
-            "attributes": id_list(attributes),
-            "from": None if start is None else math.floor(unix_ms(start)),
-            "to": None if end is None else math.ceil(unix_ms(end)),
-            "every_ms": every_ms,
-            "filter": filter,
-            "clock": clock,
-            "format": "ndjson",
-        }
-        return self._server.records("/api/export", query)
+        frame = self.history(sensor_id, attribute, start=start, end=end, filter=filter, clock=clock)
+        return series(frame, attribute, field)

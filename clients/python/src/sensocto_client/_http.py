@@ -1,4 +1,4 @@
-"""Requests for JSON and for newline-delimited JSON."""
+"""Requests for JSON, newline-delimited JSON and files."""
 
 from __future__ import annotations
 
@@ -31,16 +31,21 @@ class Server:
         with self._open(request) as response:
             return json.load(response)
 
-    def records(self, path: str, query: Mapping[str, object]) -> Generator[dict[str, Any], None, None]:
-        """Yields the lines of a response. Omits the parameters that are None."""
+    def chunks(self, path: str, query: Mapping[str, object]) -> Generator[bytes]:
+        """Yields the body of a response as it arrives. Omits the parameters that are None."""
         given = {name: value for name, value in query.items() if value is not None}
         request = urllib.request.Request(f"{self.url}{path}?{urllib.parse.urlencode(given, doseq=True)}")
         with self._open(request) as response:
-            rest = b""
             # Unlike readline, read1 raises an exception if the connection ends before the response does.
-            while chunk := response.read1(65_536):
-                *lines, rest = (rest + chunk).split(b"\n")
-                yield from (json.loads(line) for line in lines if line)
+            while chunk := response.read1(262_144):
+                yield chunk
+
+    def records(self, path: str, query: Mapping[str, object]) -> Generator[dict[str, Any]]:
+        """Yields the lines of a response."""
+        rest = b""
+        for chunk in self.chunks(path, query):
+            *lines, rest = (rest + chunk).split(b"\n")
+            yield from (json.loads(line) for line in lines if line)
 
     def _open(self, request: urllib.request.Request) -> http.client.HTTPResponse:
         if self.token:

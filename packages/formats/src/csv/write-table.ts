@@ -9,7 +9,7 @@ import {
 	isElapsed,
 	originOf,
 } from "../writing/exported-signals.ts";
-import { LIKE_JSON, valueWriter } from "../writing/json-values.ts";
+import { LIKE_JSON, typeOf, valueWriter } from "../writing/json-values.ts";
 import { type Cursor, mergeRows } from "../writing/merged-rows.ts";
 import { elapsedSeconds, utcText } from "../writing/number-text.ts";
 import { Snippet, type TextBytes } from "../writing/text-bytes.ts";
@@ -102,9 +102,10 @@ function columnsOf(signals: readonly ExportedSignal[]): ColumnOrigin[] {
 		const title = (text: string, unit: string | null): string =>
 			unit === null || unit === "" ? text : `${text} [${unit}]`;
 		if (signal.fields.length === 0) return [originOf(signal, title(name, signal.unit))];
-		return signal.fields.map((field) =>
-			originOf(signal, title(`${name}.${field.name}`, field.unit ?? signal.unit), field.name),
-		);
+		return signal.fields.map((field, index) => ({
+			...originOf(signal, title(`${name}.${field.name}`, field.unit ?? signal.unit), field.name),
+			states: typeOf(signal).fields[index]?.states ?? null,
+		}));
 	});
 }
 

@@ -30,6 +30,8 @@ export interface ColumnOrigin {
 	readonly display_name?: string | null;
 	/** The field of each sample that the column contains. */
 	readonly field?: string;
+	/** The states of a field whose cells are indexes into this list, or null if they are plain numbers. */
+	readonly states?: readonly (string | boolean)[] | null;
 	/** Whether the cells contain numbers, or text and JSON. */
 	readonly kind: "number" | "json";
 	readonly unit: string | null;
