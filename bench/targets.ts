@@ -154,8 +154,8 @@ export const TARGETS: Readonly<Record<string, Targets>> = {
 		...exact({ "all on: traffic": atMost(1.05) }),
 		...exact({
 			"ECG, Sensocto: samples dropped": atMost(0),
-			[`ECG at 60 %: focused age, ratio to ${PREVIOUS}`]: atMost(1.5),
-			[`ECG at 60 %: visible age, ratio to ${PREVIOUS}`]: atMost(1 / 3),
+			[`ECG at 60 %: focused age, ratio to ${PREVIOUS}`]: atMost(NOISE),
+			[`ECG at 60 %: visible age, ratio to ${PREVIOUS}`]: atMost(NOISE),
 		}),
 		[`* at 120 %: focused age, ratio to ${PREVIOUS}`]: atMost(1),
 		[`* at 120 %: visible age, ratio to ${PREVIOUS}`]: atMost(1),

@@ -3,16 +3,20 @@ import { once } from "node:events";
 import { cpSync, existsSync } from "node:fs";
 import { basename, join } from "node:path";
 import { promisify } from "node:util";
-import { hasCommit, installRelease } from "../../apps/server/test/harness/previous-release.ts";
+import {
+	hasCommit,
+	installRelease,
+	PREVIOUS_RELEASE,
+} from "../../apps/server/test/harness/previous-release.ts";
 import { type Result, Unavailable } from "../benchmark.ts";
 
 /** The name of the latest release as a peer. */
-export const PREVIOUS = "Sensocto 1.6";
+export const PREVIOUS = "Sensocto 1.7";
 
 /** The commits of the two releases that this version must not be slower than, by their names as peers. */
 export const RELEASES: Readonly<Record<string, string>> = {
-	[PREVIOUS]: "f60cb778",
-	"Sensocto 1.5": "9ada8f91",
+	[PREVIOUS]: PREVIOUS_RELEASE,
+	"Sensocto 1.6": "f60cb778",
 };
 
 /** Returns the directory of a release with its own dependencies. @throws Unavailable without its commit */
