@@ -64,6 +64,31 @@ export function allThreadsMs(pid: number): number {
 	return 10 * (Number(userTicks) + Number(systemTicks));
 }
 
+/**
+ * Returns the CPU time of a process and its descendants in ms, in steps of 10 per process. Unlike {@link treeUsage}, it
+ * includes the threads and processes that have exited.
+ */
+export const treeMs = (pid: number): number => statMs(pid, "own") + descendantsMs(pid);
+
+/** Returns the part of {@link treeMs} that a process's descendants have used. */
+export function descendantsMs(pid: number): number {
+	const running = processTree(pid).slice(1);
+	return running.reduce(
+		(sum, each) => sum + statMs(each, "own") + statMs(each, "exited"),
+		statMs(pid, "exited"),
+	);
+}
+
+/** Returns the CPU time of a process, or of the children that it has waited for, in ms. */
+function statMs(pid: number, of: "own" | "exited"): number {
+	const stat = read(`/proc/${pid}/stat`);
+	const [userTicks = 0, systemTicks = 0] = stat
+		.slice(stat.lastIndexOf(")"))
+		.split(" ")
+		.slice(of === "own" ? 12 : 14);
+	return 10 * (Number(userTicks) + Number(systemTicks));
+}
+
 /** Returns how often the threads of a process have gone to sleep. Each of these sleeps ends with a wake-up. */
 export function sleepCount(pid: number): number {
 	const ofThread = (thread: string): number =>

@@ -93,9 +93,14 @@ export class SensoctoServer {
 	}
 
 	/** Runs `sensocto reload`. */
-	async reload(): Promise<void> {
-		const { cwd, env } = this.#launch;
-		await promisify(execFile)(process.execPath, ["apps/server/src/cli/sensocto.ts", "reload"], { cwd, env });
+	reload(): Promise<void> {
+		return this.command(["reload"]);
+	}
+
+	/** Runs `sensocto` with the server's settings, of which `changed` replaces some. */
+	async command(args: readonly string[], changed: Readonly<Record<string, string>> = {}): Promise<void> {
+		const options = { cwd: this.#launch.cwd, env: { ...this.#launch.env, ...changed } };
+		await promisify(execFile)(process.execPath, ["apps/server/src/cli/sensocto.ts", ...args], options);
 	}
 
 	/** Stops the server, and starts it again with the same port and data. */

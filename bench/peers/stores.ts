@@ -127,7 +127,8 @@ async function launch(
 	return { pid: subject.pid, url, bytes: () => sizeOf(folder, dataFiles), stop };
 }
 
-function sizeOf(folder: string, pattern: RegExp): number {
+/** Returns the total size of the files in a folder whose relative paths match. */
+export function sizeOf(folder: string, pattern: RegExp): number {
 	return readdirSync(folder, { recursive: true, withFileTypes: true })
 		.filter((entry) => entry.isFile())
 		.map((entry) => join(entry.parentPath, entry.name))
