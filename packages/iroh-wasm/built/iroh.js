@@ -859,7 +859,7 @@ function __wbg_get_imports() {
                     const a = state0.a;
                     state0.a = 0;
                     try {
-                        return wasm_bindgen__convert__closures_____invoke__h936772ceb44b1348(a, state0.b, arg0, arg1);
+                        return wasm_bindgen_7f5cd7c132ee6e03___convert__closures_____invoke___js_sys_58a3e6fa6e4ae04c___Function_fn_wasm_bindgen_7f5cd7c132ee6e03___JsValue_____wasm_bindgen_7f5cd7c132ee6e03___sys__Undefined___js_sys_58a3e6fa6e4ae04c___Function_fn_wasm_bindgen_7f5cd7c132ee6e03___JsValue_____wasm_bindgen_7f5cd7c132ee6e03___sys__Undefined_______true_(a, state0.b, arg0, arg1);
                     } finally {
                         state0.a = a;
                     }
@@ -1093,33 +1093,33 @@ function __wbg_get_imports() {
             return ret;
         },
         __wbindgen_generic_0000000000000001: function(arg0, arg1) {
-            // Cast intrinsic for `Closure(Closure { owned: true, function: Function { arguments: [Externref], shim_idx: 135, ret: Unit, inner_ret: Some(Unit) }, mutable: true }) -> Externref`.
-            const ret = makeMutClosure(arg0, arg1, wasm_bindgen__convert__closures_____invoke__h537902a1235200ea);
+            // Cast intrinsic for `Closure(Closure { owned: true, function: Function { arguments: [Externref], shim_idx: 325, ret: Unit, inner_ret: Some(Unit) }, mutable: true }) -> Externref`.
+            const ret = makeMutClosure(arg0, arg1, wasm_bindgen_7f5cd7c132ee6e03___convert__closures_____invoke___wasm_bindgen_7f5cd7c132ee6e03___JsValue______true_);
             return ret;
         },
         __wbindgen_generic_0000000000000002: function(arg0, arg1) {
-            // Cast intrinsic for `Closure(Closure { owned: true, function: Function { arguments: [Externref], shim_idx: 369, ret: Result(Unit), inner_ret: Some(Result(Unit)) }, mutable: true }) -> Externref`.
-            const ret = makeMutClosure(arg0, arg1, wasm_bindgen__convert__closures_____invoke__h66fd4ab1614d5ddd);
+            // Cast intrinsic for `Closure(Closure { owned: true, function: Function { arguments: [Externref], shim_idx: 378, ret: Result(Unit), inner_ret: Some(Result(Unit)) }, mutable: true }) -> Externref`.
+            const ret = makeMutClosure(arg0, arg1, wasm_bindgen_7f5cd7c132ee6e03___convert__closures_____invoke___wasm_bindgen_7f5cd7c132ee6e03___JsValue__core_6a51abefd5362b2___result__Result_____wasm_bindgen_7f5cd7c132ee6e03___JsError___true_);
             return ret;
         },
         __wbindgen_generic_0000000000000003: function(arg0, arg1) {
-            // Cast intrinsic for `Closure(Closure { owned: true, function: Function { arguments: [NamedExternref("CloseEvent")], shim_idx: 135, ret: Unit, inner_ret: Some(Unit) }, mutable: true }) -> Externref`.
-            const ret = makeMutClosure(arg0, arg1, wasm_bindgen__convert__closures_____invoke__h537902a1235200ea_37);
+            // Cast intrinsic for `Closure(Closure { owned: true, function: Function { arguments: [NamedExternref("CloseEvent")], shim_idx: 325, ret: Unit, inner_ret: Some(Unit) }, mutable: true }) -> Externref`.
+            const ret = makeMutClosure(arg0, arg1, wasm_bindgen_7f5cd7c132ee6e03___convert__closures_____invoke___wasm_bindgen_7f5cd7c132ee6e03___JsValue______true__37);
             return ret;
         },
         __wbindgen_generic_0000000000000004: function(arg0, arg1) {
-            // Cast intrinsic for `Closure(Closure { owned: true, function: Function { arguments: [NamedExternref("MessageEvent")], shim_idx: 135, ret: Unit, inner_ret: Some(Unit) }, mutable: true }) -> Externref`.
-            const ret = makeMutClosure(arg0, arg1, wasm_bindgen__convert__closures_____invoke__h537902a1235200ea_38);
+            // Cast intrinsic for `Closure(Closure { owned: true, function: Function { arguments: [NamedExternref("MessageEvent")], shim_idx: 325, ret: Unit, inner_ret: Some(Unit) }, mutable: true }) -> Externref`.
+            const ret = makeMutClosure(arg0, arg1, wasm_bindgen_7f5cd7c132ee6e03___convert__closures_____invoke___wasm_bindgen_7f5cd7c132ee6e03___JsValue______true__38);
             return ret;
         },
         __wbindgen_generic_0000000000000005: function(arg0, arg1) {
-            // Cast intrinsic for `Closure(Closure { owned: true, function: Function { arguments: [], shim_idx: 102, ret: Unit, inner_ret: Some(Unit) }, mutable: true }) -> Externref`.
-            const ret = makeMutClosure(arg0, arg1, wasm_bindgen__convert__closures_____invoke__h1c6c9b65e186cb9e);
+            // Cast intrinsic for `Closure(Closure { owned: true, function: Function { arguments: [], shim_idx: 106, ret: Unit, inner_ret: Some(Unit) }, mutable: true }) -> Externref`.
+            const ret = makeMutClosure(arg0, arg1, wasm_bindgen_7f5cd7c132ee6e03___convert__closures_____invoke_______true_);
             return ret;
         },
         __wbindgen_generic_0000000000000006: function(arg0, arg1) {
-            // Cast intrinsic for `Closure(Closure { owned: true, function: Function { arguments: [], shim_idx: 49, ret: Unit, inner_ret: Some(Unit) }, mutable: false }) -> Externref`.
-            const ret = makeClosure(arg0, arg1, wasm_bindgen__convert__closures_____invoke__ha8f6d220367cce7b);
+            // Cast intrinsic for `Closure(Closure { owned: true, function: Function { arguments: [], shim_idx: 32, ret: Unit, inner_ret: Some(Unit) }, mutable: false }) -> Externref`.
+            const ret = makeClosure(arg0, arg1, wasm_bindgen_7f5cd7c132ee6e03___convert__closures_____invoke_______true__1_);
             return ret;
         },
         __wbindgen_generic_0000000000000007: function(arg0) {
@@ -1177,35 +1177,35 @@ function __wbg_get_imports() {
     };
 }
 
-function wasm_bindgen__convert__closures_____invoke__h1c6c9b65e186cb9e(arg0, arg1) {
-    wasm.wasm_bindgen__convert__closures_____invoke__h1c6c9b65e186cb9e(arg0, arg1);
+function wasm_bindgen_7f5cd7c132ee6e03___convert__closures_____invoke_______true_(arg0, arg1) {
+    wasm.wasm_bindgen_7f5cd7c132ee6e03___convert__closures_____invoke_______true_(arg0, arg1);
 }
 
-function wasm_bindgen__convert__closures_____invoke__ha8f6d220367cce7b(arg0, arg1) {
-    wasm.wasm_bindgen__convert__closures_____invoke__ha8f6d220367cce7b(arg0, arg1);
+function wasm_bindgen_7f5cd7c132ee6e03___convert__closures_____invoke_______true__1_(arg0, arg1) {
+    wasm.wasm_bindgen_7f5cd7c132ee6e03___convert__closures_____invoke_______true__1_(arg0, arg1);
 }
 
-function wasm_bindgen__convert__closures_____invoke__h537902a1235200ea(arg0, arg1, arg2) {
-    wasm.wasm_bindgen__convert__closures_____invoke__h537902a1235200ea(arg0, arg1, arg2);
+function wasm_bindgen_7f5cd7c132ee6e03___convert__closures_____invoke___wasm_bindgen_7f5cd7c132ee6e03___JsValue______true_(arg0, arg1, arg2) {
+    wasm.wasm_bindgen_7f5cd7c132ee6e03___convert__closures_____invoke___wasm_bindgen_7f5cd7c132ee6e03___JsValue______true_(arg0, arg1, arg2);
 }
 
-function wasm_bindgen__convert__closures_____invoke__h537902a1235200ea_37(arg0, arg1, arg2) {
-    wasm.wasm_bindgen__convert__closures_____invoke__h537902a1235200ea_37(arg0, arg1, arg2);
+function wasm_bindgen_7f5cd7c132ee6e03___convert__closures_____invoke___wasm_bindgen_7f5cd7c132ee6e03___JsValue______true__37(arg0, arg1, arg2) {
+    wasm.wasm_bindgen_7f5cd7c132ee6e03___convert__closures_____invoke___wasm_bindgen_7f5cd7c132ee6e03___JsValue______true__37(arg0, arg1, arg2);
 }
 
-function wasm_bindgen__convert__closures_____invoke__h537902a1235200ea_38(arg0, arg1, arg2) {
-    wasm.wasm_bindgen__convert__closures_____invoke__h537902a1235200ea_38(arg0, arg1, arg2);
+function wasm_bindgen_7f5cd7c132ee6e03___convert__closures_____invoke___wasm_bindgen_7f5cd7c132ee6e03___JsValue______true__38(arg0, arg1, arg2) {
+    wasm.wasm_bindgen_7f5cd7c132ee6e03___convert__closures_____invoke___wasm_bindgen_7f5cd7c132ee6e03___JsValue______true__38(arg0, arg1, arg2);
 }
 
-function wasm_bindgen__convert__closures_____invoke__h66fd4ab1614d5ddd(arg0, arg1, arg2) {
-    const ret = wasm.wasm_bindgen__convert__closures_____invoke__h66fd4ab1614d5ddd(arg0, arg1, arg2);
+function wasm_bindgen_7f5cd7c132ee6e03___convert__closures_____invoke___wasm_bindgen_7f5cd7c132ee6e03___JsValue__core_6a51abefd5362b2___result__Result_____wasm_bindgen_7f5cd7c132ee6e03___JsError___true_(arg0, arg1, arg2) {
+    const ret = wasm.wasm_bindgen_7f5cd7c132ee6e03___convert__closures_____invoke___wasm_bindgen_7f5cd7c132ee6e03___JsValue__core_6a51abefd5362b2___result__Result_____wasm_bindgen_7f5cd7c132ee6e03___JsError___true_(arg0, arg1, arg2);
     if (ret[1]) {
         throw takeFromExternrefTable0(ret[0]);
     }
 }
 
-function wasm_bindgen__convert__closures_____invoke__h936772ceb44b1348(arg0, arg1, arg2, arg3) {
-    wasm.wasm_bindgen__convert__closures_____invoke__h936772ceb44b1348(arg0, arg1, arg2, arg3);
+function wasm_bindgen_7f5cd7c132ee6e03___convert__closures_____invoke___js_sys_58a3e6fa6e4ae04c___Function_fn_wasm_bindgen_7f5cd7c132ee6e03___JsValue_____wasm_bindgen_7f5cd7c132ee6e03___sys__Undefined___js_sys_58a3e6fa6e4ae04c___Function_fn_wasm_bindgen_7f5cd7c132ee6e03___JsValue_____wasm_bindgen_7f5cd7c132ee6e03___sys__Undefined_______true_(arg0, arg1, arg2, arg3) {
+    wasm.wasm_bindgen_7f5cd7c132ee6e03___convert__closures_____invoke___js_sys_58a3e6fa6e4ae04c___Function_fn_wasm_bindgen_7f5cd7c132ee6e03___JsValue_____wasm_bindgen_7f5cd7c132ee6e03___sys__Undefined___js_sys_58a3e6fa6e4ae04c___Function_fn_wasm_bindgen_7f5cd7c132ee6e03___JsValue_____wasm_bindgen_7f5cd7c132ee6e03___sys__Undefined_______true_(arg0, arg1, arg2, arg3);
 }
 
 
