@@ -77,7 +77,7 @@ it("gives the same results for any range and any pages", () =>
 					},
 				);
 				const kept = [];
-				for await (const block of blocks) kept.push(block);
+				for await (const block of blocks) kept.push(structuredClone(block));
 				expectRows(rowsOf(kept), within(whole, from, until), expression, hasFilter ? 1e-5 : 0);
 			}
 		}

@@ -19,8 +19,8 @@ interface Reader {
 
 /**
  * Yields a formula's results in a range. It reads the next page of the input that is furthest behind, so it holds about
- * one page of each. It closes all sources when it ends, fails or is stopped. The blocks belong to the caller, and none
- * is empty.
+ * one page of each. It closes all sources when it ends, fails or is stopped. No block is empty, and the next one
+ * overwrites its arrays.
  *
  * @param open opens an input for a range, which includes the look-back
  * @param pause is awaited with the steps of each computed block, also in the look-back. It can let other work run, or throw to stop.
@@ -51,7 +51,8 @@ export async function* readFormula(
 			behind = furthestBehind(readers);
 			for (const block of evaluation.advance(Math.min(behind.completeMs, until))) {
 				const count = block.times.at(-1) === until ? block.times.length - 1 : block.times.length;
-				if (count > 0) yield { times: block.times.slice(0, count), values: block.values.slice(0, count) };
+				if (count > 0)
+					yield { times: block.times.subarray(0, count), values: block.values.subarray(0, count) };
 				await pause?.(evaluation.blockSteps);
 			}
 		}

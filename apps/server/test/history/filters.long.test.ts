@@ -1,4 +1,3 @@
-import { waitUntil } from "@sensocto/testkit";
 import { parquetMetadata } from "hyparquet";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { TestServer } from "../launch-server.ts";
@@ -32,12 +31,6 @@ beforeAll(async () => {
 		timestamp: T0 + 1_000 * k,
 	});
 	await post("wrist", JSON.stringify([1, 2].map(tilt)));
-	// A filter reads only stored samples.
-	const stored = async (path: string, sensor?: string) =>
-		(await read(`${path}/summary`, { from: T0, to: SETTLED.to }, sensor)).body.count;
-	await waitUntil(
-		async () => (await stored("fp1")) === rows.length && (await stored("accelerometer", "wrist")) === 2,
-	);
 });
 afterAll(() => server?.stop());
 

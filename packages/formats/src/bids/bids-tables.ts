@@ -3,7 +3,7 @@ import { cellOf } from "../table/cells.ts";
 import type { ExportedSignal } from "../writing/exported-signals.ts";
 import { LIKE_JSON } from "../writing/json-values.ts";
 import { type Cursor, mergeRows } from "../writing/merged-rows.ts";
-import { type Sampling, slotsOf } from "../writing/sample-grid.ts";
+import { type Sampling, Slots } from "../writing/sample-grid.ts";
 import { Snippet, TextBytes } from "../writing/text-bytes.ts";
 import { MISSING, type SignalOrigin } from "./bids-origin.ts";
 
@@ -92,16 +92,17 @@ export function timedRows(
 export async function gridFitOf(sampling: Sampling): Promise<"exact" | "approximate" | "none"> {
 	const { firstMs, rateHz, signal } = sampling;
 	const stepMs = 1_000 / rateHz;
-	const slotOf = slotsOf(sampling, firstMs, stepMs);
+	const grid = new Slots({ sampling, stepMs, startMs: firstMs });
 	let [last, count] = [-1, 0];
 	let isExact = true;
 	for await (const { times, values } of signal.read()) {
 		isExact &&= (values as Float64Array).every(Number.isFinite);
 		count += times.length;
-		for (const time of times) {
-			const slot = slotOf(time);
+		const slots = grid.of(times);
+		for (let index = 0; index < times.length; index++) {
+			const slot = slots[index]!;
 			if (slot === last) return "none";
-			isExact &&= Math.abs(time - firstMs - slot * stepMs) < ON_GRID_MS;
+			isExact &&= Math.abs(times[index]! - firstMs - slot * stepMs) < ON_GRID_MS;
 			last = slot;
 		}
 	}
@@ -116,13 +117,14 @@ export async function* evenRows(
 	writeCells: WriteCells,
 ): AsyncGenerator<Uint8Array> {
 	const { firstMs, rateHz, signal } = sampling;
-	const slotOf = slotsOf(sampling, firstMs, 1_000 / rateHz);
+	const grid = new Slots({ sampling, startMs: firstMs, stepMs: 1_000 / rateHz });
 	const empty = new Snippet(row(Array(width).fill(Number.NaN)));
 	const out = new TextBytes();
 	let written = 0;
-	for await (const page of signal.read())
-		for (let index = 0; index < page.times.length; index++)
-			for (const slot = slotOf(page.times[index]!); written <= slot; written++) {
+	for await (const page of signal.read()) {
+		const slots = grid.of(page.times);
+		for (let index = 0; index < slots.length; index++)
+			for (const slot = slots[index]!; written <= slot; written++) {
 				if (written < slot) out.snippet(empty);
 				else {
 					writeCells(out, { index, page, signal });
@@ -130,5 +132,6 @@ export async function* evenRows(
 				}
 				if (out.isFull) yield out.take();
 			}
+	}
 	yield out.take();
 }

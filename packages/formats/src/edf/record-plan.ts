@@ -2,11 +2,17 @@ import { phrase } from "@sensocto/protocol";
 import { cannotExport, OTHER_FORMAT, tooLong } from "../writing/cannot-export.ts";
 import type { Exported, ExportedSignal } from "../writing/exported-signals.ts";
 import { type FileSampling, type FileTiming, fileTimingOf } from "../writing/nominal-rate.ts";
-import type { Grid } from "../writing/on-samples.ts";
-import { type Sampling, samplingOf, slotsOf, WAVEFORM_HZ } from "../writing/sample-grid.ts";
+import {
+	type Grid,
+	type Sampling,
+	type SamplingMeter,
+	samplingMeterOf,
+	WAVEFORM_HZ,
+} from "../writing/sample-grid.ts";
 import { isTrigger, restingValueOf } from "../writing/triggers.ts";
 import { BDF, type EdfKind } from "./edf-kind.ts";
-import { ScaleFinder, type ValueScale } from "./value-scale.ts";
+import { type Gap, SignalScan } from "./signal-scan.ts";
+import type { ScaleFinder, ValueScale } from "./value-scale.ts";
 
 /** A signal to write to the file. Its step and its gaps are in the file's time. */
 export interface PlannedSignal extends FileSampling {
@@ -21,11 +27,6 @@ export interface PlannedSignal extends FileSampling {
 	readonly gaps: readonly Gap[];
 	/** Number of samples that are dropped because they are too dense for the signal's evenly spaced sample slots. */
 	readonly dropped: number;
-}
-
-interface Gap {
-	readonly fromMs: number;
-	toMs: number;
 }
 
 /** The division of the samples into records of equal duration. */
@@ -49,9 +50,6 @@ const MAX_RECORDS = 16_000_000;
 /** Maximum size of the empty records of a continuous file, in bytes. Beyond that, they are omitted (EDF+D). */
 const MAX_PADDING_BYTES = 256_000_000;
 
-/** Maximum number of gaps per signal. Further gaps are merged into the last one. */
-const MAX_GAPS = 10_000;
-
 /** Maximum size of the annotation space that shortened records may need, in bytes. */
 const MAX_OVERHEAD_BYTES = 16_000_000;
 
@@ -64,35 +62,21 @@ const RECORD_OVERHEAD = 100;
  * @throws SensoctoError `nothing_to_export` if no signal is a waveform, or if one needs more bits than the file has
  */
 export async function planRecords({ signals }: Exported, kind: EdfKind): Promise<RecordPlan> {
-	const { lead, rates, samplings, timeScale } = fileTimingOf(await channelsOf(signals));
-	const startMs = Math.min(...samplings.map(({ firstMs }) => firstMs));
-	const durationS = durationOf(samplings);
-	const durationMs = durationS * 1_000;
+	const meters: SamplingMeter[] = [];
+	for (const signal of signals) {
+		const meter = signal.fields.length > 0 ? null : await samplingMeterOf(signal);
+		if (meter !== null) meters.push(meter);
+	}
+	// The first scan assumes the nominal rates while it measures the actual ones. Only a drifting clock needs a second.
+	const assumed = layoutOf(meters);
+	let { records, scans } = await scanSignals(assumed.channels, meters);
+	const { channels, durationMs, lead, rates, startMs, timeScale } = layoutOf(meters);
+	if (!isSameLayout(assumed.channels, channels)) ({ records, scans } = await scanSignals(channels));
 	const found: PlannedSignal[] = [];
-	const records = new Set<number>();
-	for (const sampling of samplings) {
-		const { fileHz, signal } = sampling;
-		const finder = new ScaleFinder(signal.precision as 32 | 64, fileHz);
-		const samples = Math.round(fileHz * durationS);
-		const stepMs = durationMs / samples;
-		const grid = { sampling, startMs, stepMs: stepMs / timeScale };
-		const slotOf = slotsOf(sampling, startMs, grid.stepMs);
-		const gaps: Gap[] = [];
-		let [end, dropped] = [0, 0];
-		for await (const { times, values } of signal.read())
-			for (let index = 0; index < times.length; index++) {
-				const [slot, value] = [slotOf(times[index]!), values[index] as number];
-				if (!Number.isFinite(value)) continue;
-				finder.add(value);
-				if (slot < end) dropped++;
-				else if (slot > end) addGap(gaps, end * stepMs, slot * stepMs);
-				if (slot !== end || slot % samples === 0) records.add(Math.floor(slot / samples));
-				end = slot + 1;
-			}
-		if (records.size > MAX_RECORDS) throw tooLong();
-		if (finder.isEmpty) continue;
-		const scale = await scaleOf(signal, finder, kind);
-		found.push({ ...sampling, scale, samples, stepMs, grid, gaps, dropped, end });
+	for (const channel of channels) {
+		const { dropped, end, finder, gaps } = scans.get(channel.signal)!;
+		if (!finder.isEmpty)
+			found.push({ ...channel, gaps, dropped, end, scale: await scaleOf(channel.signal, finder, kind) });
 	}
 	if (found.length === 0)
 		throw cannotExport(phrase`There are no waveforms with at least one sample per second`, OTHER_FORMAT);
@@ -112,13 +96,51 @@ export async function planRecords({ signals }: Exported, kind: EdfKind): Promise
 	};
 }
 
-/** Returns the evenly sampled scalar signals. Trigger codes become annotations instead, unless an amplifier samples them. */
-async function channelsOf(signals: readonly ExportedSignal[]): Promise<Sampling[]> {
-	const even: Sampling[] = [];
-	for (const signal of signals) {
-		const sampling = signal.fields.length > 0 ? null : await samplingOf(signal);
-		if (sampling !== null) even.push(sampling);
+type Channel = Omit<PlannedSignal, "dropped" | "end" | "gaps" | "scale">;
+
+/** Returns the time axis of the file for the samplings that have been measured so far. */
+function layoutOf(meters: readonly SamplingMeter[]) {
+	const { samplings, ...timing } = fileTimingOf(channelsOf(meters.map((meter) => meter.sampling())));
+	const startMs = Math.min(...samplings.map(({ firstMs }) => firstMs));
+	const durationS = durationOf(samplings);
+	const durationMs = durationS * 1_000;
+	const channels = samplings.map((sampling): Channel => {
+		const samples = Math.round(sampling.fileHz * durationS);
+		const stepMs = durationMs / samples;
+		return { ...sampling, samples, stepMs, grid: { sampling, startMs, stepMs: stepMs / timing.timeScale } };
+	});
+	return { ...timing, channels, durationMs, startMs };
+}
+
+function isSameLayout(some: readonly Channel[], others: readonly Channel[]): boolean {
+	const termsOf = ({ fileHz, grid, samples, signal, stepMs }: Channel) => [
+		signal,
+		fileHz,
+		samples,
+		stepMs,
+		grid.stepMs,
+	];
+	const [terms, otherTerms] = [some.flatMap(termsOf), others.flatMap(termsOf)];
+	return terms.length === otherTerms.length && terms.every((term, index) => term === otherTerms[index]);
+}
+
+/** Reads each signal once, for its channel and for its meter. */
+async function scanSignals(channels: readonly Channel[], meters: readonly SamplingMeter[] = []) {
+	const records = new Set<number>();
+	const scans = new Map(channels.map((channel) => [channel.signal, new SignalScan(channel, records)]));
+	const meterOf = new Map(meters.map((meter) => [meter.sampling().signal, meter]));
+	for (const signal of new Set([...meterOf.keys(), ...scans.keys()])) {
+		for await (const page of signal.read()) {
+			meterOf.get(signal)?.add(page.times);
+			scans.get(signal)?.add(page);
+		}
+		if (records.size > MAX_RECORDS) throw tooLong();
 	}
+	return { records, scans };
+}
+
+/** Selects among the evenly sampled scalar signals. Trigger codes become annotations instead, unless an amplifier samples them. */
+function channelsOf(even: readonly Sampling[]): Sampling[] {
 	const fastestHz = new Map<string, number>();
 	for (const { rateHz, signal } of even)
 		if (!isTrigger(signal))
@@ -193,9 +215,4 @@ function durationOf(signals: readonly FileSampling[]): number {
 			signals.every((each) => error(each.fileHz * seconds) < 1e-3 && shift(each, seconds) < 0.25),
 		) ?? fitted.reduce((best, seconds) => (cost(seconds) < cost(best) ? seconds : best))
 	);
-}
-
-function addGap(gaps: Gap[], fromMs: number, toMs: number): void {
-	if (gaps.length < MAX_GAPS) gaps.push({ fromMs, toMs });
-	else gaps.at(-1)!.toMs = toMs;
 }

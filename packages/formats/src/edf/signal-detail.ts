@@ -28,7 +28,8 @@ export class SignalDetail {
 	#count = 0;
 	#changes = 0;
 	#last = Number.NaN;
-	#isRising = false;
+	/** 1 if the last change was upwards. */
+	#rise = 0;
 	#minChange = Number.POSITIVE_INFINITY;
 
 	/** @param rateHz A block has the samples of one second. */
@@ -50,8 +51,10 @@ export class SignalDetail {
 		if (change > 0) {
 			this.#changes++;
 			if (change < this.#minChange) this.#minChange = change;
-			if (value > this.#last !== this.#isRising) block.turns++;
-			this.#isRising = value > this.#last;
+			// A branch would be unpredictable in a noisy signal.
+			const rise = +(value > this.#last);
+			block.turns += rise ^ this.#rise;
+			this.#rise = rise;
 		}
 		this.#last = value;
 		if (++this.#count % this.#blockSamples === 0) this.#endBlock();

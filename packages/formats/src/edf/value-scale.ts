@@ -106,7 +106,8 @@ export class ScaleFinder {
 			physicalMax,
 			digitalMin,
 			digitalMax,
-			digitise: (value) => digitalMin + Math.max(1, Math.round((value - from) / step)),
+			// `Math.round` has a branch that noisy values make unpredictable.
+			digitise: (value) => digitalMin + Math.max(1, Math.floor((value - from) / step + 0.5)),
 		};
 	}
 }

@@ -1,15 +1,18 @@
 import type { Exported, ExportedSignal } from "../writing/exported-signals.ts";
-import { slotsOf } from "../writing/sample-grid.ts";
 import { annotationText } from "./edf-annotations.ts";
 import { CODES_MARK, GAP_MARK, MONTHS, ratesText } from "./edf-header.ts";
 import type { EdfKind } from "./edf-kind.ts";
 import { contentAnnotations, gapAnnotations } from "./export-annotations.ts";
+import { RecordEncoder } from "./record-encoder.ts";
 import { fitRecords, type PlannedSignal, planRecords, type RecordPlan } from "./record-plan.ts";
 import { describeSignals } from "./signal-descriptions.ts";
 import { headerText, type Labels, labelsOf, unitText } from "./signal-labels.ts";
 
 /** Minimum annotation space per record, in bytes: enough for the record's start time and one annotation. */
 const MIN_NOTE_BYTES = 64;
+
+/** Approximate size of the chunks that are yielded, in bytes. */
+const CHUNK_BYTES = 65_536;
 
 const encoder = new TextEncoder();
 
@@ -43,32 +46,36 @@ export async function* writeEdf(exported: Exported, kind: EdfKind): AsyncGenerat
 	);
 	const noteBytes = noteSpace(texts, plan);
 	yield headerOf(plan, labels, prefiltering, noteBytes);
-	const writers = plan.signals.map((signal) => recordsOf(signal, plan));
-	const sampleBytes = plan.signals.reduce((sum, { samples }) => sum + kind.width * samples, 0);
+	const writers = plan.signals.map((signal) => new RecordEncoder(signal, kind));
+	const recordBytes = plan.signals.reduce((sum, { samples }) => sum + kind.width * samples, noteBytes);
+	const perChunk = Math.ceil(CHUNK_BYTES / recordBytes);
 	let next = 0;
 	try {
-		for (const record of plan.records) {
-			const bytes = new Uint8Array(sampleBytes + noteBytes);
+		for (let first = 0; first < plan.records.length; first += perChunk) {
+			const records = plan.records.slice(first, first + perChunk);
+			const bytes = new Uint8Array(records.length * recordBytes);
 			let at = 0;
-			for (const writer of writers) {
-				const part = (await writer.next()).value as Uint8Array;
-				bytes.set(part, at);
-				at += part.length;
+			for (const record of records) {
+				for (const writer of writers) {
+					while (!writer.fill(record)) await writer.turn();
+					at += writer.moveTo(bytes, at);
+				}
+				const onset = (firstOnsetMs + record * plan.durationMs) / 1_000;
+				let text = annotationText({ onset, duration: null, text: "" });
+				let length = encoder.encode(text).length;
+				while (next < texts.length) {
+					const own = encoder.encode(texts[next]!).length;
+					if (length + own > noteBytes) break;
+					text += texts[next++]!;
+					length += own;
+				}
+				bytes.set(encoder.encode(text), at);
+				at += noteBytes;
 			}
-			const onset = (firstOnsetMs + record * plan.durationMs) / 1_000;
-			let text = annotationText({ onset, duration: null, text: "" });
-			let length = encoder.encode(text).length;
-			while (next < texts.length) {
-				const own = encoder.encode(texts[next]!).length;
-				if (length + own > noteBytes) break;
-				text += texts[next++]!;
-				length += own;
-			}
-			bytes.set(encoder.encode(text), at);
 			yield bytes;
 		}
 	} finally {
-		for (const writer of writers) await writer.return(undefined);
+		for (const writer of writers) await writer.close();
 	}
 }
 
@@ -78,32 +85,6 @@ function noteSpace(texts: readonly string[], { kind: { width }, records }: Recor
 	const longest = sizes.reduce((most, size) => Math.max(most, size), 0);
 	const share = sizes.reduce((sum, size) => sum + size, 0) / records.length;
 	return Math.ceil((MIN_NOTE_BYTES + longest + share) / width) * width;
-}
-
-/** Encodes a signal's samples for each record of the plan. Every record reuses the same buffer. */
-async function* recordsOf(
-	{ grid, samples, scale, signal }: PlannedSignal,
-	{ kind: { width }, records }: RecordPlan,
-): AsyncGenerator<Uint8Array> {
-	const slotOf = slotsOf(grid.sampling, grid.startMs, grid.stepMs);
-	const bytes = new Uint8Array(samples * width);
-	const set = (sample: number, digital: number): void => {
-		const at = sample * width;
-		bytes[at] = digital;
-		bytes[at + 1] = digital >> 8;
-		if (width === 3) bytes[at + 2] = digital >> 16;
-	};
-	const padding = scale.resting === undefined ? scale.digitalMin : scale.digitise(scale.resting);
-	for (let sample = 0; sample < samples; sample++) set(sample, padding);
-	const empty = bytes.slice();
-	let record = 0;
-	for await (const { times, values } of signal.read())
-		for (let index = 0; index < times.length; index++) {
-			const [slot, value] = [slotOf(times[index]!), values[index] as number];
-			for (; slot >= (records[record]! + 1) * samples; record++, bytes.set(empty)) yield bytes;
-			if (Number.isFinite(value)) set(slot - records[record]! * samples, scale.digitise(value));
-		}
-	for (; ; bytes.set(empty)) yield bytes;
 }
 
 function headerOf(

@@ -6,6 +6,7 @@ import { describe, expect, it } from "vitest";
 import { UnpackBudget } from "../archive/unpack-budget.ts";
 import { unzip } from "../archive/unzip.ts";
 import { cellsOf } from "../table/cells.ts";
+import { borrowed } from "../testing/exported-signal.ts";
 import { fileOf, NOW, readAll } from "../testing/read-all.ts";
 import type { ExportedNote, ExportedSignal } from "../writing/exported-signals.ts";
 import { type ExportFormat, WRITERS } from "./writers.ts";
@@ -42,10 +43,10 @@ function signalOf(
 		read: async function* () {
 			for (let at = 0; at < times.length; at += 3) {
 				const page = values.slice(at * stride, (at + 3) * stride);
-				yield {
+				yield* borrowed({
 					times: Float64Array.from(times.slice(at, at + 3)),
 					values: precision === "json" ? (page as never) : Float64Array.from(page as number[]),
-				};
+				});
 			}
 		},
 	};

@@ -2,6 +2,7 @@ import { CATALOGUE, NUMERIC } from "@sensocto/protocol";
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { cellOf } from "../table/cells.ts";
+import { borrowed } from "../testing/exported-signal.ts";
 import type { ExportedSignal, SamplePage } from "../writing/exported-signals.ts";
 import { valueAt } from "../writing/json-values.ts";
 import { utcText } from "../writing/number-text.ts";
@@ -59,7 +60,10 @@ function signalOf(
 		async *read() {
 			for (let from = 0; from < all.times.length; from += pageSamples) {
 				const to = from + pageSamples;
-				yield { times: all.times.subarray(from, to), values: all.values.subarray(from * width, to * width) };
+				yield* borrowed({
+					times: all.times.subarray(from, to),
+					values: all.values.subarray(from * width, to * width),
+				});
 			}
 		},
 		...more,

@@ -54,6 +54,12 @@ class Sum {
 	weight = 0;
 	x = 0;
 	y = 0;
+
+	clear(): void {
+		this.weight = 0;
+		this.x = 0;
+		this.y = 0;
+	}
 }
 
 /**
@@ -70,7 +76,7 @@ class Sum {
  * The caller adds the step's samples and the times for which values held in it, in time order. An unknown value is NaN.
  */
 export class StepMean {
-	readonly #rule: MeanRule;
+	#rule: MeanRule;
 	readonly #samples = new Sum();
 	readonly #held = new Sum();
 	#min = Number.POSITIVE_INFINITY;
@@ -85,6 +91,20 @@ export class StepMean {
 
 	constructor(rule: MeanRule) {
 		this.#rule = rule;
+	}
+
+	/** Starts another step, which is several times faster than creating a new mean. */
+	reset(rule: MeanRule): void {
+		this.#rule = rule;
+		this.#samples.clear();
+		this.#held.clear();
+		this.#min = Number.POSITIVE_INFINITY;
+		this.#max = Number.NEGATIVE_INFINITY;
+		this.#intervals = 0;
+		this.#repeatedMs = 0;
+		this.#minIntervalMs = Number.POSITIVE_INFINITY;
+		this.#maxIntervalMs = 0;
+		this.#chosen = Number.NaN;
 	}
 
 	/** Whether the added intervals are about equal. */
@@ -121,8 +141,8 @@ export class StepMean {
 	#compare(intervalMs: number): void {
 		if (!(intervalMs > 0)) return;
 		this.#intervals++;
-		this.#minIntervalMs = Math.min(this.#minIntervalMs, intervalMs);
-		this.#maxIntervalMs = Math.max(this.#maxIntervalMs, intervalMs);
+		if (intervalMs < this.#minIntervalMs) this.#minIntervalMs = intervalMs;
+		if (intervalMs > this.#maxIntervalMs) this.#maxIntervalMs = intervalMs;
 	}
 
 	/** Returns the mean, or NaN. @param isEven whether the signal is evenly sampled despite unequal intervals */

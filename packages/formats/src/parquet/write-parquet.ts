@@ -48,23 +48,29 @@ type Cell = number | string | null;
 class RowGroup {
 	/** In ms. */
 	times: number[] = [];
-	columns: Cell[][];
+	/** A missing number is NaN. */
+	readonly #columns: (Float64Array | (string | null)[])[];
 	readonly #maxRows: number;
 	#textLength = 0;
 
-	constructor(width: number) {
-		this.columns = Array.from({ length: width }, () => []);
-		this.#maxRows = Math.min(GROUP.rows, Math.ceil(GROUP.cells / width));
+	constructor(origins: readonly ColumnOrigin[]) {
+		this.#maxRows = Math.min(GROUP.rows, Math.ceil(GROUP.cells / origins.length));
+		this.#columns = origins.map(({ kind }) => (kind === "number" ? new Float64Array(this.#maxRows) : []));
+		this.clear();
+	}
+
+	/** Returns the cells of a column. A missing one is null, because SQL's aggregates do not skip NaN. */
+	cellsOf(index: number): Float64Array | Cell[] {
+		const column = this.#columns[index]!;
+		const { length } = this.times;
+		if (Array.isArray(column)) return Array.from({ length }, (_, row) => column[row] ?? null);
+		const numbers = column.subarray(0, length);
+		if (!numbers.includes(Number.NaN)) return numbers;
+		return Array.from(numbers, (value) => (Number.isNaN(value) ? null : value));
 	}
 
 	get isFull(): boolean {
 		return this.times.length >= this.#maxRows || this.#textLength >= GROUP.textLength;
-	}
-
-	/** Adds an empty row. */
-	addRow(timeMs: number): void {
-		this.times.push(timeMs);
-		for (const column of this.columns) column.push(null);
 	}
 
 	/** Puts a sample into the last row. */
@@ -72,23 +78,22 @@ class RowGroup {
 		const row = this.times.length - 1;
 		if (signal.precision === "json") {
 			const text = textOf(page.values[index] as JsonValue);
-			this.columns[firstColumn]![row] = text;
+			this.#columns[firstColumn]![row] = text;
 			this.#textLength += text?.length ?? 0;
 			return;
 		}
 		const width = widthOf(signal);
 		for (let field = 0; field < width; field++) {
-			const value = page.values[index * width + field] as number;
-			// SQL's aggregates skip null, but not NaN.
-			this.columns[firstColumn + field]![row] = Number.isNaN(value)
-				? null
-				: shortNumber(value, signal.precision);
+			const column = this.#columns[firstColumn + field] as Float64Array;
+			column[row] = shortNumber(page.values[index * width + field] as number, signal.precision);
 		}
 	}
 
 	clear(): void {
 		this.times = [];
-		this.columns = this.columns.map(() => []);
+		for (const column of this.#columns)
+			if (Array.isArray(column)) column.length = 0;
+			else column.fill(Number.NaN);
 		this.#textLength = 0;
 	}
 }
@@ -109,8 +114,9 @@ export async function* writeParquet(exported: Exported): AsyncGenerator<Uint8Arr
 			...(hasOrigins ? [] : [{ key: "pandas", value: JSON.stringify(PANDAS_METADATA) }]),
 		],
 	});
-	for await (const { columns, times } of rowGroupsOf(exported.signals, origins.length)) {
-		const values = origins.map(({ column }, index) => ({ name: column, data: columns[index]! }));
+	for await (const group of rowGroupsOf(exported.signals, origins)) {
+		const { times } = group;
+		const values = origins.map(({ column }, index) => ({ name: column, data: group.cellsOf(index) }));
 		// fastparquet misreads 64-bit deltas without an error.
 		const time = { name: timeElement.name, data: times.map(timeOf), encoding: "PLAIN" } as const;
 		await file.write({ columnData: [time, ...values], rowGroupSize: times.length });
@@ -132,26 +138,16 @@ function microsecondCounter(): (timeMs: number) => bigint {
 }
 
 /** Merges the signals in time order. Each group is valid until the next one is requested. */
-async function* rowGroupsOf(signals: readonly ExportedSignal[], width: number): AsyncGenerator<RowGroup> {
+async function* rowGroupsOf(
+	signals: readonly ExportedSignal[],
+	origins: readonly ColumnOrigin[],
+): AsyncGenerator<RowGroup> {
 	const positions = signals.map((signal) => new Position(signal));
-	const group = new RowGroup(width);
+	const group = new RowGroup(origins);
 	try {
-		for (;;) {
-			let time = Number.POSITIVE_INFINITY;
-			for (const position of positions) {
-				if (position.needsPage) await position.turn();
-				time = Math.min(time, position.time);
-			}
-			if (time === Number.POSITIVE_INFINITY) break;
-			group.addRow(time);
-			let column = 0;
-			for (const position of positions) {
-				if (position.time === time) {
-					group.set(column, position);
-					position.moveTo(position.index + 1);
-				}
-				column += widthOf(position.signal);
-			}
+		for (let hasMore = true; hasMore;) {
+			for (const position of positions) if (position.needsPage) await position.turn();
+			hasMore = addRows(group, positions);
 			if (!group.isFull) continue;
 			yield group;
 			group.clear();
@@ -160,6 +156,26 @@ async function* rowGroupsOf(signals: readonly ExportedSignal[], width: number): 
 	} finally {
 		for (const position of positions) await position.close();
 	}
+}
+
+/** Adds rows until the group is full or a page has ended. Returns false after the last row. */
+function addRows(group: RowGroup, positions: readonly Position[]): boolean {
+	for (let needsPage = false; !needsPage && !group.isFull;) {
+		let time = Number.POSITIVE_INFINITY;
+		for (const position of positions) if (position.time < time) time = position.time;
+		if (time === Number.POSITIVE_INFINITY) return false;
+		group.times.push(time);
+		let column = 0;
+		for (const position of positions) {
+			if (position.time === time) {
+				group.set(column, position);
+				position.moveTo(position.index + 1);
+				needsPage ||= position.needsPage;
+			}
+			column += widthOf(position.signal);
+		}
+	}
+	return true;
 }
 
 const widthOf = ({ fields, precision }: ExportedSignal): number =>

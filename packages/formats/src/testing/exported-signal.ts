@@ -1,5 +1,5 @@
 import type { JsonValue } from "@sensocto/protocol";
-import type { ExportedSignal } from "../writing/exported-signals.ts";
+import type { ExportedSignal, SamplePage } from "../writing/exported-signals.ts";
 
 /** Returns a signal with these samples, in pages of `pageSamples`. A sample of a vector is a list. */
 export function exportedSignal(
@@ -25,11 +25,19 @@ export function exportedSignal(
 			for (let from = 0; from < samples.length; from += pageSamples) {
 				const page = samples.slice(from, from + pageSamples);
 				const values = page.map(([, value]) => value);
-				yield {
+				yield* borrowed({
 					times: Float64Array.from(page, ([time]) => time),
 					values: description.precision === "json" ? values : Float64Array.from((values as number[]).flat()),
-				};
+				});
 			}
 		},
 	};
+}
+
+/** Yields a copy of a page and then overwrites it, so that a writer that retains a page fails its tests. */
+export function* borrowed(page: SamplePage): Generator<SamplePage> {
+	const copy = { times: page.times.slice(), values: page.values.slice() };
+	yield copy;
+	copy.times.fill(-1);
+	if (copy.values instanceof Float64Array) copy.values.fill(-1);
 }

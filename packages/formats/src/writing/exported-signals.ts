@@ -54,7 +54,7 @@ export interface ExportedSignal {
 	readonly isAligned?: true;
 	/** Whether the numbers are the codes of events. Default: the name decides. */
 	readonly isTrigger?: boolean;
-	/** Reads the samples. Each call starts from the beginning. */
+	/** Reads the samples. Each call starts from the beginning. A writer copies what it retains, because the next page may overwrite the last. */
 	read(): AsyncIterable<SamplePage>;
 }
 

@@ -1,18 +1,10 @@
 import { roundTo } from "@sensocto/protocol";
 import { withEvenTimes } from "../time/even-times.ts";
 import type { ExportedSignal, SamplePage } from "./exported-signals.ts";
-import { type Sampling, slotsOf } from "./sample-grid.ts";
+import { type Grid, Slots } from "./sample-grid.ts";
 
 /** The time over which the jitter of timestamps is averaged, in ms. A clock's drift is steady for this long. */
 const WINDOW_MS = 10_000;
-
-/** The slots in which a file stores a signal. Times are in ms, on the clock of the samples. */
-export interface Grid {
-	readonly sampling: Sampling;
-	/** Time of slot 0. */
-	readonly startMs: number;
-	readonly stepMs: number;
-}
 
 /** The least-squares line through the distances between some samples' slots and their times. */
 class ShiftFit {
@@ -52,7 +44,7 @@ export async function onSamples<Event extends { readonly atMs: number }>(
 ): Promise<Event[]> {
 	const sorted = events.toSorted((a, b) => a.atMs - b.atMs);
 	const moved: Event[] = [];
-	const slotOf = slotsOf(sampling, startMs, stepMs);
+	const assigned = new Slots({ sampling, startMs, stepMs });
 	let fit = new ShiftFit();
 	let nextSlot = Number.NaN;
 	const moveBefore = (endMs: number): void => {
@@ -61,8 +53,9 @@ export async function onSamples<Event extends { readonly atMs: number }>(
 	};
 	for await (const { stamps, times } of withEvenTimes(withStamps(sampling.signal), sampling.signal.rateHz)) {
 		if (moved.length === sorted.length) break;
+		const slots = assigned.of(stamps);
 		for (let index = 0; index < times.length; index++) {
-			const [slot, time] = [slotOf(stamps[index]!), times[index]!];
+			const [slot, time] = [slots[index]!, times[index]!];
 			if (slot !== nextSlot || time - fit.firstMs > WINDOW_MS) {
 				moveBefore((fit.lastMs + time) / 2);
 				fit = new ShiftFit();
@@ -82,9 +75,9 @@ async function* withStamps(signal: ExportedSignal): AsyncGenerator<Record<"stamp
 /** Returns a signal whose samples have the times of their slots. */
 export function inSlots({ sampling, startMs, stepMs }: Grid): ExportedSignal {
 	async function* read(): AsyncGenerator<SamplePage> {
-		const slotOf = slotsOf(sampling, startMs, stepMs);
+		const slots = new Slots({ sampling, startMs, stepMs });
 		for await (const { times, values } of sampling.signal.read())
-			yield { times: times.map((time) => startMs + slotOf(time) * stepMs), values };
+			yield { times: slots.of(times).map((slot) => startMs + slot * stepMs), values };
 	}
 	return { ...sampling.signal, read };
 }

@@ -19,6 +19,14 @@ export interface Sampling {
 	readonly maxShiftMs: number;
 }
 
+/** The slots in which a file stores a signal. Times are in ms, on the clock of the samples. */
+export interface Grid {
+	readonly sampling: Sampling;
+	/** Time of slot 0. */
+	readonly startMs: number;
+	readonly stepMs: number;
+}
+
 /** Minimum rate of an evenly sampled signal, in Hz. */
 const MIN_RATE = 1;
 
@@ -35,6 +43,20 @@ const MAX_JITTER_MS = 2_000;
 
 /** Scans a signal's timestamps. Returns null unless the signal is numeric and evenly sampled. */
 export async function samplingOf(signal: ExportedSignal): Promise<Sampling | null> {
+	const meter = await samplingMeterOf(signal);
+	if (meter === null) return null;
+	for await (const { times } of signal.read()) meter.add(times);
+	return meter.sampling();
+}
+
+/** Measures a signal's clock from all of its times. Until it has received some, it returns the nominal sampling. */
+export interface SamplingMeter {
+	add(times: Float64Array): void;
+	sampling(): Sampling;
+}
+
+/** Like {@link samplingOf}, for a caller that reads the signal anyway. */
+export async function samplingMeterOf(signal: ExportedSignal): Promise<SamplingMeter | null> {
 	const { attributeType, precision, provenance } = signal;
 	// A steady heart looks evenly sampled, but the times of its beats are the measurement.
 	const isPerBeat = attributeType === "rr" || (attributeType === "heartrate" && provenance === "derived");
@@ -46,24 +68,36 @@ export async function samplingOf(signal: ExportedSignal): Promise<Sampling | nul
 	const stepMs = 1_000 / nominalHz;
 	const jitterMs = jitterOf(head, stepMs, packetMs);
 	const maxStepMs = stepMs + Math.max(0.7 * stepMs, jitterMs);
-	let [lastMs, steps, spanMs, runs] = [Number.NaN, 0, 0, 0];
-	for await (const { times } of signal.read())
-		for (const time of times) {
-			if (time - lastMs <= maxStepMs) {
-				steps++;
-				spanMs += time - lastMs;
-			} else runs++;
-			lastMs = time;
-		}
-	const driftMs = Math.abs(spanMs - steps * stepMs);
-	// The timestamps of each run lack the duration of its first packet.
-	const exceeds = (ms: number): boolean =>
-		driftMs > ms + jitterMs + runs * packetMs && driftMs < MAX_DRIFT * spanMs;
-	const isDrifting = exceeds(Math.max(stepMs, 20));
-	const measuredHz = isDrifting || exceeds(runs) ? (1_000 * steps) / spanMs : nominalHz;
-	const rateHz = isDrifting ? measuredHz : nominalHz;
 	const maxShiftMs = Math.max(2 * stepMs, 100) + 2 * jitterMs;
-	return { signal, rateHz, isDrifting, measuredHz, firstMs: head[0]!, lastMs, maxStepMs, maxShiftMs };
+	const firstMs = head[0]!;
+	const pace: Pace = { lastMs: Number.NaN, steps: 0, spanMs: 0, runs: 0 };
+	const sampling = (): Sampling => {
+		const { runs, spanMs, steps } = pace;
+		const driftMs = Math.abs(spanMs - steps * stepMs);
+		// The timestamps of each run lack the duration of its first packet.
+		const exceeds = (ms: number): boolean =>
+			driftMs > ms + jitterMs + runs * packetMs && driftMs < MAX_DRIFT * spanMs;
+		const isDrifting = exceeds(Math.max(stepMs, 20));
+		const measuredHz = isDrifting || exceeds(runs) ? (1_000 * steps) / spanMs : nominalHz;
+		const rateHz = isDrifting ? measuredHz : nominalHz;
+		const lastMs = runs === 0 ? firstMs : pace.lastMs;
+		return { signal, rateHz, isDrifting, measuredHz, firstMs, lastMs, maxStepMs, maxShiftMs };
+	};
+	return { sampling, add: (times) => addSteps(pace, times, maxStepMs) };
+}
+
+/** The number and the total length of the intervals that are no gap, and the number of runs between gaps. */
+type Pace = Record<"lastMs" | "runs" | "spanMs" | "steps", number>;
+
+function addSteps(pace: Pace, times: Float64Array, maxStepMs: number): void {
+	for (let index = 0; index < times.length; index++) {
+		const intervalMs = times[index]! - pace.lastMs;
+		if (intervalMs <= maxStepMs) {
+			pace.steps++;
+			pace.spanMs += intervalMs;
+		} else pace.runs++;
+		pace.lastMs = times[index]!;
+	}
 }
 
 /** Returns how late a sample can be, in ms. Late samples are followed by early ones, whereas lost samples are not. */
@@ -78,23 +112,40 @@ function jitterOf(times: Float64Array, stepMs: number, packetMs: number): number
 }
 
 /**
- * Returns a function that assigns each next sample to a slot of an even grid. Between gaps, a sample takes the slot
- * after its predecessor, so that jitter leaves no holes. Samples that are too dense for the grid share a slot.
+ * Assigns each next sample to a slot of an even grid. Between gaps, a sample takes the slot after its predecessor, so
+ * that jitter leaves no holes. Samples that are too dense for the grid share a slot.
  */
-export function slotsOf(
-	{ maxShiftMs, maxStepMs }: Sampling,
-	startMs: number,
-	stepMs: number,
-): (time: number) => number {
-	let [slot, lastMs] = [-1, Number.NEGATIVE_INFINITY];
-	return (time) => {
-		const lateMs = time - startMs - (slot + 1) * stepMs;
-		if (time - lastMs > maxStepMs || lateMs > maxShiftMs)
-			slot += 1 + Math.max(0, Math.round(lateMs / stepMs));
-		else if (lateMs > -maxShiftMs) slot++;
-		lastMs = time;
-		return slot;
-	};
+export class Slots {
+	readonly #grid: Grid;
+	#slots = new Float64Array(0);
+	#lastSlot = -1;
+	#lastMs = Number.NEGATIVE_INFINITY;
+
+	constructor(grid: Grid) {
+		this.#grid = grid;
+	}
+
+	/** Returns the slots of the next samples. The next call overwrites them. */
+	of(times: Float64Array): Float64Array {
+		if (this.#slots.length !== times.length) this.#slots = new Float64Array(times.length);
+		const { sampling, startMs, stepMs } = this.#grid;
+		const { maxShiftMs, maxStepMs } = sampling;
+		const slots = this.#slots;
+		let slot = this.#lastSlot;
+		let lastMs = this.#lastMs;
+		for (let index = 0; index < times.length; index++) {
+			const time = times[index]!;
+			const lateMs = time - startMs - (slot + 1) * stepMs;
+			if (time - lastMs > maxStepMs || lateMs > maxShiftMs)
+				slot += 1 + Math.max(0, Math.round(lateMs / stepMs));
+			else if (lateMs > -maxShiftMs) slot++;
+			lastMs = time;
+			slots[index] = slot;
+		}
+		this.#lastSlot = slot;
+		this.#lastMs = lastMs;
+		return slots;
+	}
 }
 
 /** Returns the nominal rate in Hz, or 0 for an irregularly sampled signal. */

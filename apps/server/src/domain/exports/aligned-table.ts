@@ -136,8 +136,11 @@ async function maxGapMsOf(signal: Signal, { from, to }: TimeRange): Promise<numb
 
 /** A device that slows down gets a longer gap. No sample holds beyond the range, or into a time that the caller may not read. */
 function holdOf({ readable }: Signal, gapMs: number, endMs: number): HoldsUntil {
+	let own: TimeRange | undefined;
+	const rangeAt = (ms: number) =>
+		readable[partitionPoint(readable.length, (index) => readable[index]!.to + 1 <= ms)];
 	return (sampleMs, intervalMs) => {
-		const own = readable[partitionPoint(readable.length, (index) => readable[index]!.to + 1 <= sampleMs)];
+		if (own === undefined || sampleMs < own.from || sampleMs >= own.to + 1) own = rangeAt(sampleMs);
 		const holdMs = Math.min(MAX_HOLD_MS, Math.max(gapMs, GAP_INTERVALS * intervalMs));
 		return Math.min(sampleMs + holdMs, (own?.to ?? sampleMs) + 1, endMs + 1);
 	};

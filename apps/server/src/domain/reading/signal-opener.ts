@@ -154,7 +154,9 @@ export class SignalOpener {
 		const onRead = (): void => this.#context.audit.recordRead(who, access.sensor);
 		const timeline =
 			clock === "server" ? await this.timeline(who, access.sensorId, access.catalogue) : undefined;
-		return this.#signal({ ...access, attributeId, name, onRead, work }, timeline);
+		// The stored offset would take a lookup of the newest samples of all the sensor's signals.
+		const statedOffsetMs = this.#context.registry.lookup(access.sensorId)?.clockOffsetMs;
+		return this.#signal({ ...access, attributeId, name, onRead, statedOffsetMs, work }, timeline);
 	}
 
 	/**

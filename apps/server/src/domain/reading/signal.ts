@@ -11,9 +11,11 @@ import {
 import type { historySchema, ResponseBody } from "@sensocto/protocol/schemas";
 import type { Minute } from "../../storage/history/hours/minute-summaries.ts";
 import type { TimeRange } from "../../storage/history/read/stored-hours.ts";
+import type { PageSize } from "../../storage/history/read/stored-signals.ts";
+import type { TailResult } from "../../storage/history/read/tail-cache.ts";
 
 export { ALL_TIME, GAP_INTERVALS } from "../../storage/history/history-limits.ts";
-export type { Minute, TimeRange };
+export type { Minute, PageSize, TimeRange };
 
 /**
  * One signal, opened for one caller. An implementation may read stored samples, or compute them from other signals.
@@ -63,6 +65,14 @@ export interface Signal {
 	 */
 	overview(range: TimeRange, options: OverviewOptions): Promise<Overview>;
 
+	/**
+	 * Returns a result that depends only on the latest samples, and computes it only if they or the readable times have
+	 * changed. It is absent if the signal depends on more than that, such as the periods of a clock.
+	 *
+	 * @param key Identifies the computation and its parameters.
+	 */
+	cached?<Result>(key: string, compute: () => Promise<TailResult<Result>>): Promise<Result>;
+
 	/** Adds the nearest sample on each side, and the outages, to an overview. No search crosses an unreadable time. */
 	neighbours(overview: Overview, options: NeighbourOptions): Promise<Overview>;
 
@@ -82,14 +92,6 @@ export interface SignalDescription extends Omit<ExportedSignal, "read"> {
 	readonly corrections: readonly BeatCorrection[];
 	/** The id of the same sensor's signal from which the server derives this one. */
 	readonly derivedFrom: string | null;
-}
-
-/** The size of the pages of {@link Signal.pages}. */
-export interface PageSize {
-	/** Approximate number of samples per page. A page of a fast signal can have a minute of samples. */
-	readonly samples: number;
-	/** Whether the size must also hold if the signal is much faster than its rate states. This takes longer. */
-	readonly isStrict?: boolean;
 }
 
 /** The points of a range, in the format of the REST response. */

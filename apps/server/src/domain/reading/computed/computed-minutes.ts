@@ -4,7 +4,7 @@ import { yieldIfBusy } from "../../../infrastructure/time-slice.ts";
 import { subtractRanges } from "../../../policy/grants.ts";
 import { MinuteSummariser } from "../../../storage/history/hours/minute-summaries.ts";
 import { type Field, type Minute, type Minutes, type TimeRange, touches } from "../signal.ts";
-import { type Results, within } from "./results.ts";
+import { copyOf, type Results, within } from "./results.ts";
 import { SampleBudget } from "./sample-budget.ts";
 
 /** The results of a range, in memory or still to be computed. */
@@ -109,7 +109,7 @@ export class ComputedMinutes implements Minutes {
 		const blocks: Block[] = [];
 		for await (const block of this.#budget.read(range, { fields: this.#fields })) {
 			this.#room -= block.times.length;
-			if (this.#room >= 0) blocks.push(block);
+			if (this.#room >= 0) blocks.push(copyOf(block));
 			yield block;
 		}
 		if (this.#room >= 0) this.#kept.push({ ...range, blocks });

@@ -33,6 +33,7 @@ export async function readOverview(
 	const fields = columnsOf(description);
 	const collector = collectorOf({ stride: fields.length }, { ...range, keepsExtremes, maxPoints }, false);
 	const past = await results.untilLatest(range);
+	await results.preload(past, fields);
 	const missing = fields.length === 1 ? unknownTimesOf(results, past) : undefined;
 	const onInput: ReadOptions["onInput"] = (name, page, maxGapS) =>
 		missing?.get(name)?.add(page, 1_000 * maxGapS);

@@ -1,16 +1,17 @@
 import { Formula } from "@sensocto/formulas";
 import { ClockMap, DAY_MS } from "@sensocto/protocol";
 import { withSeed } from "@sensocto/testkit";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { Work } from "../../../infrastructure/heavy-work.ts";
 import { HistoryReader } from "../../../storage/history/read/history-reader.ts";
 import { RunningHistory } from "../../../storage/history/testing/running-history.ts";
 import { ServerClockSignal } from "../clock/server-clock-signal.ts";
-import { ALL_TIME, type Signal, type TimeRange } from "../signal.ts";
+import { ALL_TIME, type PageSize, type Signal, type TimeRange } from "../signal.ts";
 import { HistorySignal } from "../stored/history-signal.ts";
 import { openerOver } from "../testing/opener-over.ts";
 import { ComputedSignal } from "./computed-signal.ts";
 import { filtered } from "./filtered-signal.ts";
+import { samplingOf } from "./sampling.ts";
 
 const START = Date.parse("2025-06-01");
 const NOW = START + DAY_MS;
@@ -67,11 +68,24 @@ beforeAll(async () => {
 });
 afterAll(() => history?.stop());
 
-function stored(attributeId: string, readable: TimeRange[] = ALWAYS): Signal {
-	const reader = new HistoryReader(history.temporary);
+/** Overwrites each borrowed page after its use, so that a consumer that retains one fails. */
+class ForgetfulSignal extends HistorySignal {
+	override async *pages(range: TimeRange, size: PageSize) {
+		for await (const page of super.pages(range, size)) {
+			yield page;
+			if (size.isBorrowed) for (const array of [page.times, page.values]) (array as Float64Array).fill(-1);
+		}
+	}
+}
+
+function stored(
+	attributeId: string,
+	readable: TimeRange[] = ALWAYS,
+	reader = new HistoryReader(history.temporary),
+): Signal {
 	const catalogue = openerOver(reader, { database: history.temporary }).catalogue();
 	const context = { reader, given: { of: () => undefined }, registry: { lookup: () => undefined } };
-	return new HistorySignal(context, { attributeId, catalogue, readable, sensorId: "rig" });
+	return new ForgetfulSignal(context, { attributeId, catalogue, readable, sensorId: "rig" });
 }
 
 /** Opens an expression over the signals that it names. */
@@ -197,4 +211,58 @@ it("filters a headband whose packets are stamped on arrival, without a restart",
 	expect(overview).toMatchObject({ filter: { rate_hz: 256 }, gaps: [] });
 	expect(Math.max(...overview.v)).toBeCloseTo(10, 1);
 	expect(Math.min(...overview.v)).toBeCloseTo(-10, 1);
+});
+
+it("computes a short plot and its neighbours from one read, with the results of separate reads", () =>
+	withSeed(async (rng) => {
+		for (let run = 0; run < 8; run++) {
+			const input = stored("wave", rng.pick([ALWAYS, WITH_PAUSE]));
+			const open = () => filtered(input, "highpass(x, 1)", { nowMs: NOW });
+			const from = at(run === 0 ? 20 : rng.int(-5, SECONDS)) + rng.int(0, 999);
+			const range = { from, to: from + rng.int(0, 20_000) };
+			const options = { ...POINTS, neighbours: true, outages: false };
+			const [signal, separate] = [await open(), await open()];
+			const pages = vi.spyOn(input, "pages");
+			const inside = await signal.overview(range, POINTS);
+			const around = await signal.neighbours(inside, options);
+			if (run === 0 && input.readable === ALWAYS) expect(pages).toHaveBeenCalledOnce();
+			const rows = await rowsOf(separate, range);
+			expect(inside.v).toEqual(rows.map(([, value]) => (Number.isNaN(value) ? null : value)));
+			expect(around).toEqual(await separate.neighbours(inside, options));
+		}
+	}));
+
+it("measures a rate again only after another process has changed the samples, or for other readable times", async () => {
+	const descriptor = {
+		attributeId: "paced",
+		attributeType: "numeric",
+		unit: null,
+		provenance: "real",
+	} as const;
+	const series = history.pool
+		.known("rig")!
+		.series({ ...descriptor, samplingRateHz: 50, precision: 64, stride: 1 });
+	const append = (fromS: number, hz: number) => {
+		for (let n = 0; n < 9_000; n++) series.append(at(fromS) + (1_000 * n) / hz, n);
+		return history.pool.drain();
+	};
+	const reader = new HistoryReader(history.temporary);
+	const reads = vi.spyOn(reader, "read");
+	const rateHz = async (readable = ALWAYS) => (await samplingOf(stored("paced", readable, reader))).rateHz;
+	const expectCached = async (hz: number) => {
+		expect([await rateHz(), await rateHz()]).toEqual([hz, hz]);
+		reads.mockClear();
+		expect(await rateHz()).toBe(hz);
+		expect(reads).not.toHaveBeenCalled();
+	};
+	await append(0, 50);
+	await expectCached(50);
+	await append(1_000, 100);
+	await expectCached(100);
+	expect(await rateHz([{ from: -Infinity, to: at(500) }])).toBe(50);
+	await history.temporary.database.pool.query(
+		"delete from sensor_attribute_chunks where series_id = $1 and t0 >= $2",
+		[series.seriesId, new Date(at(1_000))],
+	);
+	await expectCached(50);
 });

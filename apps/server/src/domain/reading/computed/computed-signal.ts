@@ -16,7 +16,7 @@ import {
 import { ComputedMinutes } from "./computed-minutes.ts";
 import { columnsOf, readOutages, readOverview, withNeighbours } from "./computed-overview.ts";
 import { fieldNamesOf } from "./input-source.ts";
-import { type Computation, Results } from "./results.ts";
+import { type Computation, copyOf, Results } from "./results.ts";
 
 /** A formula, its opened inputs, and the description of its results. */
 export interface ComputedOpening extends Computation {
@@ -69,7 +69,7 @@ export class ComputedSignal implements Signal {
 		let blocks: Block[] = [];
 		let count = 0;
 		for await (const block of this.#results.read(range, { fields, pageSamples: samples })) {
-			blocks.push(block);
+			blocks.push(copyOf(block));
 			count += block.times.length;
 			if (count < samples) continue;
 			yield joined(blocks);

@@ -4,7 +4,7 @@ import { readNumber, readSwitch } from "@sensocto/protocol";
 import { subtractRanges } from "../../../policy/grants.ts";
 import { fieldIndex, type Signal, type SignalDescription, type TimeRange, typeOfSignal } from "../signal.ts";
 
-/** Each page costs five queries, and also reads the preceding minute. */
+/** Each page costs four queries. */
 export const INPUT_PAGE_SAMPLES = 200_000;
 
 const EVER: TimeRange = { from: Number.NEGATIVE_INFINITY, to: Number.POSITIVE_INFINITY };
@@ -30,19 +30,20 @@ export function inputSource(input: ComputedInput, range: HalfOpenRange): FieldSo
 	return fieldSources(input, [input.field ?? undefined], range, INPUT_PAGE_SAMPLES)[0]!;
 }
 
-/** Opens several fields of an input, which share each page. They must be read at the same pace. */
+/** Opens several fields of an input, which share each page. They must be read at the same pace. A page is valid until the next. */
 export function fieldSources(
 	input: ComputedInput,
 	fields: readonly (string | undefined)[],
 	{ from, until }: HalfOpenRange,
 	pageSamples: number,
+	samples: Pick<Signal, "pages"> = input.signal,
 ): FieldSource[] {
 	const { signal } = input;
 	const range = { from: Math.floor(from), to: Math.ceil(until) - 1 };
 	const hidden = subtractRanges([EVER], signal.readable)
 		.filter((each) => Number.isFinite(each.from) || Number.isFinite(each.to))
 		.map((each) => ({ from: each.from, until: each.to + 1 }));
-	const pages = signal.pages(range, { samples: pageSamples });
+	const pages = samples.pages(range, { samples: pageSamples, isBorrowed: fields.length === 1 });
 	const queues = fields.map((): Promise<IteratorResult<SamplePage>>[] => []);
 	const nextPage = async (queue: (typeof queues)[number]): Promise<SamplePage | undefined> => {
 		if (queue.length === 0) {

@@ -131,13 +131,19 @@ export class SamplingChanges {
 	}
 }
 
+/** Returns the first index from `start` on that follows a gap, or `end`. In a generator, this loop is several times slower. */
+function nextGap(times: Float64Array, start: number, end: number, gapMs: number): number {
+	let at = start;
+	while (at < end && times[at]! - times[at - 1]! < gapMs) at++;
+	return at;
+}
+
 /** Yields the starts of the runs, and of the parts of runs, that have another rate. */
 function* otherRates(times: Float64Array, { maxGapS, rateHz }: Sampling, fromMs: number): Generator<Change> {
 	const gapMs = 1_000 * maxGapS;
 	const stepAt = (index: number): number => times[index]! - times[index - 1]!;
 	for (let start = 0, end = 1; start < times.length; start = end++) {
-		const limit = Math.min(times.length, start + WINDOW.max);
-		while (end < limit && times[end]! - times[end - 1]! < gapMs) end++;
+		end = nextGap(times, end, Math.min(times.length, start + WINDOW.max), gapMs);
 		if (end - start < WINDOW.min || times[end - 1]! < fromMs) continue;
 		const isExact = !(stepAt(start) < gapMs) && end - start >= WINDOW.exact;
 		const tolerance = isExact ? SAME_RATE : ROUGHLY_SAME_RATE;
@@ -170,7 +176,10 @@ function* otherRates(times: Float64Array, { maxGapS, rateHz }: Sampling, fromMs:
 function* longerIntervals(times: Float64Array, { maxGapS }: Sampling): Generator<Change> {
 	const gapMs = 1_000 * maxGapS;
 	for (let at = 1, count = 0; at < times.length; at++) {
-		count = times[at]! - times[at - 1]! >= gapMs ? count + 1 : 0;
+		const end = nextGap(times, at, times.length, gapMs);
+		if (end === times.length) return;
+		count = end === at ? count + 1 : 1;
+		at = end;
 		if (count < SLOW_INTERVALS) continue;
 		const [, typicalMs] = [0, 1, 2]
 			.map((back) => times[at - back]! - times[at - back - 1]!)

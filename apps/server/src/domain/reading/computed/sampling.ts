@@ -1,6 +1,6 @@
 import { proposeSampling, type Sampling } from "@sensocto/formats";
 import { LIMITS, MINUTE_MS } from "@sensocto/protocol";
-import { type Signal, typeOfSignal } from "../signal.ts";
+import { ALL_TIME, type Signal, typeOfSignal } from "../signal.ts";
 import { lastSampleTime, timesOf } from "./last-sample.ts";
 
 /** Number of samples from which the sampling is measured. */
@@ -13,10 +13,17 @@ const GROWTH = 32;
 /** Returns a signal's maximum gap and rate. They come from its latest readable samples up to a time. */
 export async function samplingOf(signal: Signal, untilMs = Number.POSITIVE_INFINITY): Promise<Sampling> {
 	const description = await signal.describe();
-	const times = Float64Array.from(await latestTimes(signal, description.rateHz ?? 1, untilMs));
-	// The stored rate may be only the default of the type, which no interval can contradict yet.
-	const isDeclared = times.length > 1 || typeOfSignal(description).waveform;
-	return proposeSampling(times, isDeclared ? description.rateHz : null);
+	const { attributeType, rateHz } = description;
+	const measure = async () => {
+		const times = Float64Array.from(await latestTimes(signal, rateHz ?? 1, untilMs));
+		// The stored rate may be only the default of the type, which no interval can contradict yet.
+		const isDeclared = times.length > 1 || typeOfSignal(description).waveform;
+		const from = times.length < SAMPLES ? ALL_TIME.from : Math.floor(times[0]!);
+		return { from, result: proposeSampling(times, isDeclared ? rateHz : null) };
+	};
+	// An earlier end would make the cache check the hours of all later samples.
+	if (signal.cached === undefined || Number.isFinite(untilMs)) return (await measure()).result;
+	return signal.cached(`sampling ${attributeType} ${rateHz}`, measure);
 }
 
 /** Reads backwards in overviews, whose cost is bounded even where a range has far more samples than expected. */

@@ -36,8 +36,8 @@ export class UnknownTimes {
 			}
 			if (time > knownUntil) this.#record(this.#found, knownUntil, time);
 			if (time >= hiddenFrom) hiddenFrom = this.#endOfPart(time);
-			// `Math.min` would double the time of this loop.
-			knownUntil = time + holdMs < hiddenFrom ? time + holdMs : hiddenFrom;
+			row = lastOfRun(times, values, row, holdMs, hiddenFrom);
+			knownUntil = Math.min(times[row]! + holdMs, hiddenFrom);
 		}
 		this.#knownUntil = knownUntil;
 	}
@@ -60,4 +60,23 @@ export class UnknownTimes {
 		const to = Math.floor(Math.min(end, this.#range.to));
 		if (from < to && found.length < HISTORY.gaps) found.push({ from, to });
 	}
+}
+
+/** Returns the last row before `untilMs` up to which each known sample holds until the next. */
+function lastOfRun(
+	times: Samples["times"],
+	values: Samples["values"],
+	start: number,
+	holdMs: number,
+	untilMs: number,
+): number {
+	let row = start + 1;
+	while (
+		row < times.length &&
+		times[row]! <= times[row - 1]! + holdMs &&
+		times[row]! < untilMs &&
+		Number.isFinite(values[row])
+	)
+		row++;
+	return row - 1;
 }

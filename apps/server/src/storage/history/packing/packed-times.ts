@@ -1,5 +1,6 @@
 import { FRACTIONS, type SampleOffsets } from "../write/copy-encoder.ts";
 import { bitLength, bitsFor, decodeCodes, encodeCodes, MAX_CODE_BITS, sharedCodes } from "./bit-codes.ts";
+import { spareArray } from "./spare-arrays.ts";
 
 /**
  * The time offsets of a chunk as a line and residuals: sample `i` is at `ceil(start + step × i) + code[i]` ticks. A tick
@@ -65,7 +66,7 @@ export function unpackTimes(times: PackedTimes, samples: number, hasFractions: b
 	const codes = sharedCodes(samples);
 	decodeCodes(times.codes, samples, bitLength(times.codes) / samples, codes);
 	const msPerTick = hasFractions ? 1 / FRACTIONS : 1;
-	const dt = hasFractions ? new Float64Array(samples) : new Int32Array(samples);
+	const dt = hasFractions ? spareArray(Float64Array, samples) : spareArray(Int32Array, samples);
 	for (let index = 0; index < samples; index++)
 		dt[index] = (Math.ceil(start + step * index) + codes[index]!) * msPerTick;
 	return dt;

@@ -1,4 +1,5 @@
 import { bitLength, bitsFor, decodeCodes, encodeCodes, MAX_CODE_BITS, sharedCodes } from "./bit-codes.ts";
+import { spareArray } from "./spare-arrays.ts";
 import { decimalGrid, nearest, scaledGrid, smallestDifference, type ValueGrid } from "./value-grid.ts";
 
 /**
@@ -100,7 +101,7 @@ export function unpackValues(packed: PackedValues, precision: 32 | 64): Float64A
 	const count = bitLength(packed.codes) / bits;
 	const codes = sharedCodes(count);
 	decodeCodes(packed.codes, count, bits, codes);
-	const values = new Float64Array(count);
+	const values = spareArray(Float64Array, count);
 	for (let index = 0; index < count; index++) {
 		const level = codes[index]! - exceptions.length;
 		const exact = level < 0 ? exceptions[codes[index]!]! : (base + level * step) / divisor;

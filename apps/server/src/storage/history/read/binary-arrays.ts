@@ -3,23 +3,17 @@ const EPOCH_MS = 946_684_800_000;
 const ARRAY_HEADER = 20;
 const OID = { int4: 23, float8: 701 } as const;
 
-/** Decodes a `timestamptz` into ms. */
-export function decodeTime(bytes: Buffer): number {
-	return readTime(viewOf(bytes), 0);
+/** Decodes a `timestamptz` into ms. Two 32-bit halves are faster than a BigInt, and rounding corrects their precision loss. */
+export function decodeTime(bytes: Buffer, at = 0): number {
+	return Math.round((bytes.readInt32BE(at) * 2 ** 32 + bytes.readUInt32BE(at + 4)) / 1_000) + EPOCH_MS;
 }
 
 /** Decodes a `timestamptz[]` into ms. */
 export function decodeTimes(bytes: Buffer): Float64Array {
-	const view = viewOf(bytes);
 	const out = new Float64Array(countOf(bytes));
 	for (let index = 0, at = ARRAY_HEADER + 4; index < out.length; index += 1, at += 12)
-		out[index] = readTime(view, at);
+		out[index] = decodeTime(bytes, at);
 	return out;
-}
-
-/** Reads the microseconds as two 32-bit halves, which is faster than a BigInt. Rounding corrects the precision loss. */
-function readTime(view: DataView, at: number): number {
-	return Math.round((view.getInt32(at) * 2 ** 32 + view.getUint32(at + 4)) / 1_000) + EPOCH_MS;
 }
 
 /** Counts the length-prefixed elements of a one-dimensional array without nulls. An empty array has no dimension. */

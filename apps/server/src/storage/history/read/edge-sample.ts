@@ -104,7 +104,7 @@ export async function edgeTime(
 }
 
 /** Removes the series that certainly have no sample in a range. Only the chunks of `hour` are examined. */
-async function mayHaveSamples(
+export async function mayHaveSamples(
 	client: pg.ClientBase,
 	all: readonly StoredSeries[],
 	{ from, to }: TimeRange,

@@ -98,7 +98,9 @@ describe("HistoryReader", () => {
 		for (const [index, time] of times.entries()) series.append(time, index);
 		await history.pool.drain();
 		const [signal] = await findSignals(reader, sensor.descriptor.sensorId, undefined);
-		const pages = await Array.fromAsync(readSignal(reader, signal!, ALL_TIME, 5_000, true));
+		const pages = await Array.fromAsync(
+			readSignal(reader, signal!, ALL_TIME, { samples: 5_000, isStrict: true }),
+		);
 		expect(Math.max(...pages.map((page) => page.times.length))).toBeLessThan(
 			5_000 + 2 * HISTORY.chunkSamples,
 		);

@@ -22,6 +22,7 @@ import { SeriesChunks } from "./series-chunks.ts";
 import { SharedReads } from "./shared-reads.ts";
 import { StoredHours } from "./stored-hours.ts";
 import { FLOAT4_DIGITS, SERIES_COLUMNS, type StoredSeries } from "./stored-series.ts";
+import { TailCache } from "./tail-cache.ts";
 
 export interface HistoryQuery extends Pick<PointRange, "keepsExtremes"> {
 	sensorId: string;
@@ -42,6 +43,7 @@ export type HistoryResponse = ResponseBody<typeof historySchema>;
  * Rows are decoded and decimated here as they stream in. Unpacking them in SQL would cost several times as much.
  */
 export class HistoryReader {
+	readonly tails: TailCache = new TailCache(this);
 	readonly #database: { get(): Pick<Reads, "use"> };
 	readonly #obtain: FetchFile;
 	readonly #queue: FairQueue;
@@ -86,14 +88,18 @@ export class HistoryReader {
 		);
 	}
 
-	/** Like {@link runQueued}, for a single statement, which needs no transaction. */
+	/** Like {@link runQueued}, for statements that need no common snapshot. */
+	query<T>(sensorIds: string | readonly string[], work: (client: pg.ClientBase) => Promise<T>): Promise<T> {
+		return this.#queue.run(String(sensorIds), () => this.#database.get().use(work, sensorIds));
+	}
+
+	/** Like {@link query}, for a single statement. */
 	queryQueued<Row extends pg.QueryResultRow>(
 		sensorIds: string | readonly string[],
 		text: string,
 		values: unknown[],
 	): Promise<Row[]> {
-		const query = async (client: pg.ClientBase) => (await client.query<Row>(text, values)).rows;
-		return this.#queue.run(String(sensorIds), () => this.#database.get().use(query, sensorIds));
+		return this.query(sensorIds, async (client) => (await client.query<Row>(text, values)).rows);
 	}
 
 	async #readNow(query: HistoryQuery): Promise<HistoryResponse | undefined> {

@@ -98,26 +98,53 @@ export class StoredHours {
 
 	/** Returns the parts of a range (ms, inclusive) that may contain samples, in time order. */
 	ranges(from: number, to: number): TimeRange[] {
-		const found: TimeRange[] = [];
-		// Chunks written by earlier versions may extend into the next hour.
-		const reachMs = HISTORY.chunkSpanMs;
-		for (let index = this.#firstAfter(from - reachMs); index < this.all.length; index += 1) {
+		const spans: HourSpan[] = [];
+		for (let index = this.#firstAfter(from - HISTORY.chunkSpanMs); index < this.all.length; index += 1) {
 			const { hour, isDirty, isExpired } = this.all[index]!;
 			if (hour > to) break;
-			if (isExpired && !isDirty) continue;
-			const end = Math.min(to, hour + HOUR_MS + reachMs - 1);
-			const last = found.at(-1);
-			// Ranges less than a day apart are read with one query, because a partition holds one day.
-			if (last !== undefined && hour - last.to < DAY_MS) last.to = end;
-			else found.push({ from: Math.max(from, hour), to: end });
+			if (isDirty || !isExpired) spans.push({ first: hour, last: hour });
 		}
-		return found;
+		return rangesOf(spans, from, to);
+	}
+
+	/** Returns the same parts as {@link ranges}, but reads one row per day instead of one per hour. */
+	static async readRanges(
+		client: pg.ClientBase,
+		seriesId: number,
+		{ from, to }: TimeRange,
+	): Promise<TimeRange[]> {
+		const { rows } = await client.query<HourSpan>(
+			`select 1000 * date_part('epoch', min(hour)) as first, 1000 * date_part('epoch', max(hour)) as last
+			from history_hours where series_id = $1 and hour between $2 and $3 and (dirty or expired_at is null)
+			group by date_bin('1 day', hour, '2000-01-01Z') order by 1`,
+			[seriesId, timestamp(hourOf(from - HISTORY.chunkSpanMs)), timestamp(to)],
+		);
+		return rangesOf(rows, from, to);
 	}
 
 	/** Returns the index of the first hour that ends after `ms`. */
 	#firstAfter(ms: number): number {
 		return partitionPoint(this.all.length, (index) => this.all[index]!.hour + HOUR_MS <= ms);
 	}
+}
+
+/** The starts of the first and the last of some hours with samples, in ms. */
+interface HourSpan {
+	readonly first: number;
+	readonly last: number;
+}
+
+function rangesOf(spans: readonly HourSpan[], from: number, to: number): TimeRange[] {
+	const found: TimeRange[] = [];
+	for (const { first, last } of spans) {
+		// Chunks written by earlier versions may extend into the next hour.
+		const end = Math.min(to, last + HOUR_MS + HISTORY.chunkSpanMs - 1);
+		const previous = found.at(-1);
+		// Ranges less than a day apart are read with one query, because a partition holds one day.
+		if (previous !== undefined && first - previous.to < DAY_MS) previous.to = end;
+		else found.push({ from: Math.max(from, first), to: end });
+	}
+	return found;
 }
 
 /** @returns undefined if no file contains chunks of the hour */

@@ -110,7 +110,12 @@ export class StagedSamples {
 		const sensorId = this.#ids[Number(key) % this.#sensors.length]!;
 		written?.changed(sensorId);
 		for (const signal of await findSignals(reader, sensorId, [key]))
-			yield* readSignal(reader, signal, { from: HISTORY.time.min, to: HISTORY.time.max }, PAGE_SAMPLES);
+			yield* readSignal(
+				reader,
+				signal,
+				{ from: HISTORY.time.min, to: HISTORY.time.max },
+				{ samples: PAGE_SAMPLES },
+			);
 	}
 
 	/**

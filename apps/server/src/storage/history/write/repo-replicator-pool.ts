@@ -324,8 +324,7 @@ export class RepoReplicatorPool {
 		const shard = consistentHash(sensorId, this.#queues.length);
 		const gate = this.#readGates[shard]!;
 		if (sensor === undefined || !gate.isOpen) return false;
-		const reaches = (t0: number): boolean =>
-			ranges.some(({ from, to }) => t0 <= to && t0 + HOUR_MS > from);
+		const reaches = (t0: number): boolean => ranges.some(({ from, to }) => t0 <= to && t0 + HOUR_MS > from);
 		const hasSpilled = sensor.queue.isSpilling || this.#spills[shard]?.isEmpty === false;
 		if (!hasSpilled && !sensor.queue.hasChunk(sensor, reaches)) return false;
 		await gate.wait();
