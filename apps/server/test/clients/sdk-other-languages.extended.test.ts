@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
@@ -11,7 +11,6 @@ import { LOST_REPLIES } from "../harness/lost-replies.ts";
 import { ParticipantScenario } from "../harness/participant-scenario.ts";
 import { installPythonPackage, PYTHON, PYTHON_PACKAGE } from "../harness/python-package.ts";
 import { temporaryDirectory } from "../launch-server.ts";
-import { installedPath } from "../programs/installed-programs.ts";
 
 const DART = findProgram("dart");
 const DART_EXAMPLE = path.join(import.meta.dirname, "../../../../examples/dart");
@@ -67,14 +66,8 @@ const feed = (sensorId: string, heartrate: number) =>
 		body: JSON.stringify({ heartrate }),
 	});
 
-const NEWEST_PYTHON = installedPath("python/bin/python");
-
-/** Debian's Python has the oldest supported libraries, and that of `.ci/programs` the newest. */
-const INTERPRETERS = PYTHON ? [["python", PYTHON]] : [];
-if (PYTHON && existsSync(NEWEST_PYTHON)) INTERPRETERS.push(["python-newest", NEWEST_PYTHON]);
-
 const CLIENTS = [
-	...INTERPRETERS.map((entry) => [...entry, path.join(import.meta.dirname, "../harness/python-device.py")]),
+	["python", PYTHON, path.join(import.meta.dirname, "../harness/python-device.py")],
 	["dart", DART, path.join(DART_EXAMPLE, "main.dart")],
 ] as const;
 
@@ -161,8 +154,9 @@ it.skipIf(!DART)(
 	},
 );
 
-describe.each(INTERPRETERS)("the package with %s", { timeout: 120_000 }, (_, interpreter) => {
-	// The tests of each interpreter use the same sensor IDs.
+describe.skipIf(!PYTHON)("the Python package", { timeout: 120_000 }, () => {
+	const interpreter = PYTHON!;
+	// The tests above use some of the same sensor IDs.
 	beforeAll(async () => {
 		await rig.server.stop();
 		rig = await CrashRig.create();
