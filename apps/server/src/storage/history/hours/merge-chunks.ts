@@ -6,8 +6,8 @@ import { SampleMerger, type SampleVisitor } from "../read/sample-merger.ts";
 import {
 	encodeJsonRow,
 	isPackedRow,
+	jsonbText,
 	type SampleOffsets,
-	toJsonbText,
 	withPrecedence,
 } from "../write/copy-encoder.ts";
 import { type HourChunk, inSlices } from "./hour-chunks.ts";
@@ -207,7 +207,7 @@ class JsonRows extends MergedRows {
 	}
 
 	protected push(values: ArrayLike<unknown>, at: number): void {
-		const text = toJsonbText(values[at]);
+		const text = jsonbText(values[at]);
 		this.#texts.push(text);
 		this.#bytes += text.length;
 	}

@@ -6,8 +6,8 @@ import { timestamp } from "../read/chunk-query.ts";
 import {
 	encodeJsonRow,
 	encodeNumericRow,
+	jsonbText,
 	setSeriesId,
-	toJsonbText,
 	withPrecedence,
 } from "../write/copy-encoder.ts";
 import { type HourChunk, inSlices, readAcross, readCrossing } from "./hour-chunks.ts";
@@ -126,7 +126,7 @@ function encodePiece(chunk: HourChunk, from: number, to: number): Buffer {
 	const t0 = chunk.t0 + Math.floor(chunk.dt[from]!);
 	const dt = chunk.dt.slice(from, to).map((ms) => ms + chunk.t0 - t0);
 	if (kind === "json") {
-		const texts = (values ?? []).slice(from, to).map(toJsonbText);
+		const texts = (values ?? []).slice(from, to).map(jsonbText);
 		return encodeJsonRow(t0, dt, dt.length, texts, chunk);
 	}
 	const stride = numbers!.length / chunk.dt.length;
