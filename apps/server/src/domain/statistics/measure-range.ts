@@ -1,6 +1,7 @@
 import { SPECTRUM_LIMITS } from "@sensocto/protocol";
 import type { RangeSpectrogram, RangeSpectrum, RangeSummary } from "@sensocto/protocol/schemas";
 import type { TimeRange } from "@sensocto/signals";
+import type { Work } from "../../infrastructure/heavy-work.ts";
 import { clipRanges } from "../../policy/grants.ts";
 import { filterOf, type Minutes, type Signal } from "../reading/signal.ts";
 import { knownSamples, knownSlices } from "./known-samples.ts";
@@ -44,6 +45,7 @@ export function readSpectrum(signal: Signal, query: RangeQuery & SpectrumOptions
 export async function readSpectrogram(
 	signal: Signal,
 	query: RangeQuery & Pick<SpectrumOptions, "segment">,
+	work: Work,
 ): Promise<RangeSpectrogram> {
 	const { problem, ...samples } = await measure(signal, query, async ({ summary }, minutes, selection) => {
 		const { count } = summary;
@@ -57,7 +59,7 @@ export async function readSpectrogram(
 	// The slices of a long range are read after the snapshot, which holds a connection.
 	const result = problem
 		? { count: samples.count, problem, spectrogram: null }
-		: await spectrogramOf(samples, query.segment);
+		: await spectrogramOf(samples, query.segment, work);
 	return { ...result, ...filterOf(signal) };
 }
 

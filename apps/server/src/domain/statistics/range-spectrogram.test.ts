@@ -1,5 +1,6 @@
 import { withSeed } from "@sensocto/testkit";
 import { expect, it } from "vitest";
+import { Work } from "../../infrastructure/heavy-work.ts";
 import type { Samples } from "./known-samples.ts";
 import { spectrogramOf } from "./range-spectrogram.ts";
 
@@ -14,7 +15,9 @@ function inSlices({ times, values }: Samples, size: number, segment?: number) {
 		times: times.subarray(index * size, (index + 1) * size),
 		values: values.subarray(index * size, (index + 1) * size),
 	}));
-	return spectrogramOf({ slices, count: times.length, declaredHz: 100 }, segment);
+	return Work.run("ann", undefined, (work) =>
+		spectrogramOf({ slices, count: times.length, declaredHz: 100 }, segment, work),
+	);
 }
 
 it("does not depend on where the slices end", () =>

@@ -2,7 +2,7 @@ import { evenRuns } from "@sensocto/formats";
 import { SPECTRUM_LIMITS } from "@sensocto/protocol";
 import type { RangeSpectrogram } from "@sensocto/protocol/schemas";
 import { powerSpectrum } from "@sensocto/signals";
-import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
+import type { Work } from "../../infrastructure/heavy-work.ts";
 import type { Samples } from "./known-samples.ts";
 import { fittingSegment, segmentStarts } from "./range-spectrum.ts";
 
@@ -34,6 +34,7 @@ export interface SlicedSamples {
 export async function spectrogramOf(
 	{ count, declaredHz, slices }: SlicedSamples,
 	requestedSegment: number | undefined,
+	work: Work,
 ): Promise<RangeSpectrogram> {
 	let columns: Columns | undefined;
 	let isEven = false;
@@ -55,7 +56,7 @@ export async function spectrogramOf(
 		if (starts.length > 0)
 			columns ??= new Columns(rateHz, segment, isWhole ? starts.length : (2 * count) / segment);
 		for (const start of starts) {
-			await yieldIfBusy();
+			await work.spend(segment * Math.log2(segment));
 			columns!.add(samples, start);
 		}
 		const next = Math.max(runs.at(-1)!.from, (starts.at(-1) ?? -segment) + segment / 2);

@@ -1,11 +1,10 @@
 import { type ClockName, DAY_MS, SensoctoError } from "@sensocto/protocol";
-import type { FastifyReply } from "fastify";
 import type { SystemLoad } from "../../domain/load/system-load.ts";
 import { filtered } from "../../domain/reading/computed/filtered-signal.ts";
 import type { Signal } from "../../domain/reading/signal.ts";
 import type { SignalOpener } from "../../domain/reading/signal-opener.ts";
+import type { Work } from "../../infrastructure/heavy-work.ts";
 import type { Identity } from "../../policy/identity.ts";
-import { workOf } from "../request-work.ts";
 
 /** Retry delay for a history request that was rejected because memory is low, in s. */
 const MEMORY_RETRY_S = 10;
@@ -29,16 +28,15 @@ export interface SignalRequest {
 }
 
 /**
- * Opens the signal that a route names, with the requested filter. A computation stops when the client leaves.
+ * Opens the signal that a route names, with the requested filter.
  * @throws SensoctoError `memory_short`, and the errors of {@link SignalOpener.open} and {@link filtered}
  */
 export async function requestedSignal(
 	{ load, now, opener }: HistoryAccessContext,
 	{ identity, params, query }: SignalRequest,
-	reply: Pick<FastifyReply, "raw">,
+	work: Work,
 ): Promise<Signal> {
 	if (load.memoryCritical) throw new SensoctoError("memory_short", { retry_after: MEMORY_RETRY_S });
-	const work = workOf(identity, reply);
 	const toMs = typeof query.to === "number" ? query.to : undefined;
 	// Two days after its start in UTC, a date has ended in every time zone.
 	const untilMs = typeof query.to === "string" ? Date.parse(query.to) + 2 * DAY_MS : toMs;

@@ -1,13 +1,14 @@
 import { SPECTRUM_LIMITS } from "@sensocto/protocol";
 import { rangeSpectrogramSchema, rangeSpectrumSchema, rangeSummarySchema } from "@sensocto/protocol/schemas";
-import type { FastifyReply } from "fastify";
 import { z } from "zod";
 import type { Signal } from "../../domain/reading/signal.ts";
 import type { StatisticsPart } from "../../domain/statistics/part.ts";
+import type { Work } from "../../infrastructure/heavy-work.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { filterParameter } from "../history/filter-parameters.ts";
 import { preciseInstant } from "../history/instant.ts";
 import { checkRange, deviceClock, sharedOnly } from "../history/requested-range.ts";
+import { workOf } from "../request-work.ts";
 import { type HistoryAccessContext, requestedSignal, type SignalRequest } from "./history-access.ts";
 import { flag, historyParams } from "./sensor-routes.ts";
 
@@ -39,9 +40,9 @@ interface MeasureRequest extends SignalRequest {
 /** Registers the routes that measure a time range of a signal. */
 export function measureRoutes(app: TypedApp, context: MeasureRoutesContext): void {
 	const { readSpectrogram, readSpectrum, readSummary } = context.statistics;
-	const open = (request: MeasureRequest, reply: Pick<FastifyReply, "raw">): Promise<Signal> => {
+	const open = (request: MeasureRequest, work: Work): Promise<Signal> => {
 		checkRange(request.query.from, request.query.to);
-		return requestedSignal(context, request, reply);
+		return requestedSignal(context, request, work);
 	};
 	const config = { permission: "sensor:see past", audit: { inHandler: "read history" } } as const;
 	const common = {
@@ -70,7 +71,8 @@ export function measureRoutes(app: TypedApp, context: MeasureRoutesContext): voi
 				response: { 200: rangeSummarySchema },
 			},
 		},
-		async (request, reply) => readSummary(await open(request, reply), request.query),
+		async (request, reply) =>
+			readSummary(await open(request, workOf(request.identity, reply)), request.query),
 	);
 
 	app.get(
@@ -89,7 +91,8 @@ export function measureRoutes(app: TypedApp, context: MeasureRoutesContext): voi
 				response: { 200: rangeSpectrumSchema },
 			},
 		},
-		async (request, reply) => readSpectrum(await open(request, reply), request.query),
+		async (request, reply) =>
+			readSpectrum(await open(request, workOf(request.identity, reply)), request.query),
 	);
 
 	app.get(
@@ -105,6 +108,9 @@ export function measureRoutes(app: TypedApp, context: MeasureRoutesContext): voi
 				response: { 200: rangeSpectrogramSchema },
 			},
 		},
-		async (request, reply) => readSpectrogram(await open(request, reply), request.query),
+		async (request, reply) => {
+			const work = workOf(request.identity, reply);
+			return readSpectrogram(await open(request, work), request.query, work);
+		},
 	);
 }

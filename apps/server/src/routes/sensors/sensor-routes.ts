@@ -295,7 +295,7 @@ export async function sensorRoutes(app: TypedApp, context: SensorRoutesContext):
 				clock === "server" ? [] : context.clockOffsets(id),
 			);
 			checkRange(from, to);
-			const signal = await requestedSignal(context, request, reply);
+			const signal = await requestedSignal(context, request, workOf(request.identity, reply));
 			const points = { maxPoints, keepsExtremes: extremes, acceptsFallback: true };
 			const overview = await signal.overview({ from, to }, points);
 			const inside = changes ? await onlyChanges(signal, overview, maxPoints) : overview;

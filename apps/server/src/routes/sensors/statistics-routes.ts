@@ -7,6 +7,7 @@ import { statisticsCsv } from "../../domain/statistics/statistics-csv.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { filterParameter } from "../history/filter-parameters.ts";
 import { serverClock, sharedOnly } from "../history/requested-range.ts";
+import { workOf } from "../request-work.ts";
 import { type HistoryAccessContext, requestedSignal } from "./history-access.ts";
 import { historyParams } from "./sensor-routes.ts";
 
@@ -75,7 +76,7 @@ export async function statisticsRoutes(app: TypedApp, context: StatisticsRoutesC
 		async ({ identity, params, query }, reply) => {
 			checkDates(query.from, query.to);
 			const zone = query.zone ?? (await context.me.timeZone(identity));
-			const signal = await requestedSignal(context, { identity, params, query }, reply);
+			const signal = await requestedSignal(context, { identity, params, query }, workOf(identity, reply));
 			const statistics = await readStatistics(signal, { ...query, zone, maxGapS: query.max_gap_s });
 			if (query.format === "json") return statistics;
 			const name = [params.id, signal.attributeId, query.from, query.to].join("_").replace(/[^\w-]/g, "-");

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { SPECTRUM_LIMITS } from "@sensocto/protocol";
 import type { RangeSpectrogram } from "@sensocto/protocol/schemas";
 import { untrack } from "svelte";
 import { ApiError } from "../../../api/api-error.ts";
@@ -20,8 +21,8 @@ const { viewer, line, lane }: { viewer: ViewerState; line: LaneLine; lane: Lane 
 /** A window is requested after it has rested this long, in ms. */
 const REST_MS = 150;
 
-/** A moving window is read again after this share of its length, but at most once per second. */
-const REFRESH = { share: 1 / 100, minMs: 1_000 } as const;
+/** A moving window is read again after this share of its length, but at most once per second. A slow request waits a multiple of its duration. */
+const REFRESH = { share: 1 / 100, minMs: 1_000, durations: 4 } as const;
 
 let width = $state(0);
 let height = $state(0);
@@ -57,16 +58,23 @@ $effect(() => {
 	const request = new AbortController();
 	let timer = setTimeout(load, REST_MS);
 	async function load(): Promise<void> {
+		const startedAt = performance.now();
 		const { fromMs, toMs } = axis.span();
 		const range = timeline.rangeOf(line.signal.sensorId, { fromMs, toMs: toMs + axis.aheadMs });
 		try {
 			result = await readSpectrogram(measureQuery({ ...line.signal, range }, line.component, request.signal));
-			problem = result.problem ? spectrumProblem(result.problem, result.count) : "";
+			problem = result.problem
+				? spectrumProblem(result.problem, result.count, 0, SPECTRUM_LIMITS.maxSpectrogramSamples)
+				: "";
 		} catch (error) {
 			if (!request.signal.aborted) problem = ApiError.from(error).message;
 		}
 		if (!request.signal.aborted) isLoading = false;
-		const pauseMs = Math.max(REFRESH.minMs, axis.live ? REFRESH.share * axis.windowMs : 0);
+		const pauseMs = Math.max(
+			REFRESH.minMs,
+			REFRESH.durations * (performance.now() - startedAt),
+			axis.live ? REFRESH.share * axis.windowMs : 0,
+		);
 		if (axis.isMoving && !request.signal.aborted) timer = setTimeout(load, pauseMs);
 	}
 	return () => {
