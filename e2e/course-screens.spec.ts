@@ -2,6 +2,7 @@ import type { Page } from "@playwright/test";
 import { graveFindings } from "./fixtures/axe-violations.ts";
 import { Course, phoneOf, practised, practisedEightWeeks } from "./fixtures/course.ts";
 import { feel, signInAsGuest, waitUntilCached } from "./fixtures/offline-practice.ts";
+import { register, signIn } from "./fixtures/register.ts";
 import { expect, test } from "./fixtures/test.ts";
 
 // One of these tests stops its server.
@@ -175,12 +176,18 @@ test("a meeting without a sensor counts, and a host's open pages follow the pers
 		client.page.waitForResponse(/attendance$/),
 	]);
 	await platform.api(`${sessions}/${session.id}`, "PATCH", { ended: true });
+	for (const reader of [page, client.page]) {
+		await reader.goto(`/sessions?room=${course.room.id}`);
+		await expect(reader.getByTestId("session")).toContainText("1 person");
+	}
 
 	const [home, people] = [await page.context().newPage(), await page.context().newPage()];
 	await home.goto("/?view=next");
 	await expect(home.getByRole("link", { name: "All people" })).toBeVisible();
 	await people.goto("/people");
-	await expect(people.getByText("Unwell")).toBeVisible();
+	await expect(people.getByTestId("hosted-person").filter({ hasText: "Unwell" })).toContainText(
+		"Last session",
+	);
 	await page.goto(`/progress?person=${client.id}`);
 	await expect(page.getByTestId("progress-days")).toContainText("Attended 1 of 1 meeting");
 	for (const daysAgo of [16, 9, 1]) await practised(client, daysAgo, undefined, { after: 1 });
@@ -200,4 +207,93 @@ test("a group's room shows its overview after a slow response", async ({ browser
 	await expect(page.getByText("No signals yet")).toBeVisible();
 	held.resolve();
 	await expect(page.getByTestId("group-overview")).toContainText("5 days a week");
+});
+
+test("a latecomer misses no earlier meeting, and discards a short practice", async ({
+	browser,
+	page,
+	platform,
+}) => {
+	const course = await Course.create(platform);
+	await course.meet(3, [await course.join(browser, "Early")]);
+	const late = await course.join(browser, "Late");
+	await practised(late, 1);
+	for (const reader of [page, late.page]) {
+		await reader.goto(`/progress?person=${late.id}`);
+		await expect(button(reader, "Print")).toBeEnabled();
+		await expect(reader.getByTestId("progress-days")).not.toContainText("meeting");
+	}
+
+	await late.page.goto("/");
+	await late.page.getByTestId("start-practice").click();
+	await late.page.getByTestId("leave-meeting").click();
+	await expect(late.page.getByTestId("report-outcome")).toBeVisible();
+	await button(late.page, "Discard").click();
+	await button(late.page, "Discard permanently").click();
+	await expect(late.page.getByTestId("my-week")).toHaveText("1 of 5 days");
+	await late.page.reload();
+	await expect(late.page.getByTestId("my-week")).toHaveText("1 of 5 days");
+});
+
+test("a plan that was changed offline yields to the host's newer one", async ({ browser, platform }) => {
+	const course = await Course.create(platform);
+	const { page } = await course.join(browser, "Offline", { serviceWorkers: "block" });
+	await page.goto("/");
+	await expect(page.getByTestId("plan-origin")).toHaveText("Plan from Tuesday group");
+	await page.route(/me\/practice-plan/, (route) => route.abort());
+	await button(page, "Options").click();
+	await page.getByLabel("Length").selectOption("3 minutes");
+	await expect(page.getByTestId("plan-origin")).toHaveText("Your own plan");
+	await platform.api(`/api/rooms/${course.room.id}/practice-plan`, "PUT", {
+		minutes: 20,
+		days_per_week: 5,
+		rhythm: null,
+	});
+	// The change must be older than the host's by more than the time that its request takes.
+	await page.clock.setSystemTime(Date.now() + 60_000);
+	await page.unrouteAll();
+	await page.reload();
+	await expect(page.getByTestId("practice-plan")).toContainText("20 minutes");
+});
+
+test("every page prints without the navigation and buttons, and keeps a row together", async ({
+	browser,
+	page,
+	platform,
+}) => {
+	await (await Course.create(platform)).join(browser, "Printed");
+	await page.emulateMedia({ media: "print" });
+	for (const path of ["/rooms", "/sessions", "/settings", "/help", "/people"]) {
+		await page.goto(path);
+		await expect(page.getByRole("heading", { level: 1 }).first()).toBeVisible();
+		await expect(page.locator("nav[aria-label=Main]:visible, .btn:visible")).toHaveCount(0);
+	}
+	await expect(page.getByRole("listitem").filter({ hasText: "Printed" })).toHaveCSS("break-inside", "avoid");
+});
+
+test.describe("with required sign-in", () => {
+	test.use({ settings: { SIMULATOR_ENABLED: "false", AUTH_MODE: "required" } });
+
+	test("Home and Progress offer a guest's history to the account that was confirmed elsewhere", async ({
+		browser,
+		page,
+		platform,
+	}) => {
+		await signInAsGuest(page, "Ida");
+		await page.getByTestId("start-practice").click();
+		await page.getByTestId("leave-meeting").click();
+		await expect(page.getByTestId("report-outcome")).toBeVisible();
+		await register(
+			await (await browser.newContext({ baseURL: platform.url })).newPage(),
+			"Ida",
+			"ida@example.org",
+		);
+		await signIn(page, "ida@example.org");
+		await page.goto("/");
+		await expect(button(page, "Move to this account")).toBeVisible();
+		await page.goto("/progress");
+		await button(page, "Move to this account").click();
+		await expect(page.getByTestId("progress-days")).toContainText("1 day of practice");
+		await expect(button(page, "Move to this account")).toBeHidden();
+	});
 });

@@ -76,6 +76,9 @@ test("the demo shows both views of Home, a simulated person's progress, and its 
 	await expect(page.getByTestId("progress-session")).toHaveCount(26);
 	await page.getByTestId("tab-people").click();
 	await expect(page.getByTestId("hosted-person")).toHaveCount(6);
+	await page.getByTestId("hosted-person").first().click();
+	await expect(page.getByTestId("progress-example")).toContainText("no simulated practice");
+	await page.goBack();
 	await expect(page.getByTestId("hosted-person").nth(2)).toContainText(
 		/4 of 4 days.*Last feeling.*Coherence is higher/s,
 	);

@@ -249,3 +249,58 @@ test("a guest is asked again if the audience widens before the tap, and sees an 
 	await expect(guest.getByTestId("practice-paused")).toBeHidden();
 	await phone.close();
 });
+
+test.describe("on a new server", () => {
+	test.use({ settings: { AUTH_MODE: "required", SIMULATOR_ENABLED: "false" } });
+
+	test("a replay keeps a pause, and neither it nor an admin's other pages give access unasked", async ({
+		browser,
+		page,
+		platform,
+	}) => {
+		const headers = { origin: platform.url };
+		await page.goto(await platform.printed(/(\/first-admin\/\S+)/));
+		await page.getByLabel("Name").fill("Boss");
+		await page.getByLabel("Email address").fill("founder@example.org");
+		await page.getByLabel(/Password/).fill("correct horse");
+		await page.getByTestId("send").click();
+		await expect(page.getByTestId("person")).toHaveText("Boss");
+		// Home may show the sensor's tile, which does read its history.
+		await page.goto("/settings");
+		const createRoom = async (name: string) =>
+			(await (await page.request.post("/api/rooms", { data: { name }, headers })).json()).room;
+		const [paused, other] = [await createRoom("Paused"), await createRoom("Other")];
+		const member = await (await browser.newContext({ baseURL: platform.url })).newPage();
+		await confirmSignInLink(member, "member@example.org", "/");
+		const send = async (method: string, path: string, data: object = {}) =>
+			expect(await member.request.fetch(`/api/${path}`, { method, data, headers })).toBeOK();
+		const myData = async () => (await member.request.get("/api/me/data")).json();
+		for (const { join_code } of [paused, other]) await send("POST", "rooms/join", { code: join_code });
+		const from = new Date().toISOString();
+		const { token } = await (
+			await member.request.post("/api/me/tokens", { data: { name: "Strap" }, headers })
+		).json();
+		await send("POST", `sensors/strap/data?token=${token}`, { heartrate: 60 });
+		await send("POST", `rooms/${paused.id}/sensors/strap`);
+		await send("POST", `sensors/strap/data?token=${token}`, { heartrate: 61 });
+		for (const path of ["/?view=next", "/rooms", "/people", "/sessions", "/settings", "/admin/dashboard"]) {
+			await page.goto(path);
+			await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
+		}
+		const to = new Date().toISOString();
+		await send("POST", "recordings", { name: "Walk", sensors: ["strap"], from, to });
+		await send("PATCH", `sensors/strap/rooms/${paused.id}`, { paused: true });
+
+		await member.goto("/recordings");
+		await member.getByTestId("play-live").click();
+		await member.getByTestId("play-live-room").selectOption("Other");
+		await expect(member.getByLabel("Also add the original sensors")).not.toBeChecked();
+		await member.getByTestId("play-live-room").selectOption("Paused");
+		await expect(member.getByRole("dialog")).toContainText("stays paused");
+		await member.getByTestId("play-live-start").click();
+		await expect(member.getByRole("dialog")).toBeHidden();
+		const { reads, sensors } = await myData();
+		expect(sensors.find(({ sensor_id }) => sensor_id === "strap").rooms).toMatchObject([{ paused: true }]);
+		expect(reads).toEqual([]);
+	});
+});

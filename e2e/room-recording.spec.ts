@@ -52,3 +52,30 @@ test("a room's recording gains a latecomer, whose signals stay readable after a 
 	await expect(page.getByText(/^\s*Sharing stopped at/)).toBeVisible();
 	await guest.close();
 });
+
+test.describe("without accounts", () => {
+	test.use({ settings: { SIMULATOR_ENABLED: "false" } });
+
+	test("Annotate lists only the sensors that are present", async ({ device, page, platform }) => {
+		const { room } = await platform.api<{ room: { id: string } }>("/api/rooms", "POST", {
+			name: "Annotated",
+		});
+		const attributes = { heartrate: { attribute_type: "heartrate", sampling_rate: 2 } };
+		const [staying, leaving] = [
+			await device({ id: "staying", attributes }),
+			await device({ id: "leaving", attributes }),
+		];
+		for (const belt of [staying, leaving]) {
+			belt.play("heartrate", () => 60);
+			await platform.api(`/api/rooms/${room.id}/sensors/${belt.id}`, "POST", {});
+		}
+		await page.goto(`/rooms/${room.id}`);
+		await page.getByTestId("mark").click();
+		const choices = page.getByTestId("mark-sensor").getByRole("option");
+		await expect(choices).toHaveText(["everyone", "staying", "leaving"]);
+		await page.getByRole("button", { name: "Cancel" }).click();
+		await leaving.drop();
+		await page.getByTestId("mark").click();
+		await expect(choices).toHaveText(["everyone", "staying"]);
+	});
+});

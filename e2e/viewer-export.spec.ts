@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import type { Page } from "@playwright/test";
 import { graveFindings } from "./fixtures/axe-violations.ts";
 import { expect, test } from "./fixtures/test.ts";
-import { importTable } from "./fixtures/viewer.ts";
+import { importTable, pointAt } from "./fixtures/viewer.ts";
 
 test.use({ viewport: { width: 1280, height: 800 } });
 
@@ -63,4 +63,22 @@ test("recordings with aligned starts are exported as they are shown", async ({ p
 		[3, 30, 30],
 		[5, 50, 50],
 	]);
+});
+
+test("a selection without samples gets a sentence instead of a file", async ({ page, platform }) => {
+	const startMs = Date.UTC(2024, 4, 6, 9);
+	await importTable(platform, "export-gap", { header: "level", rows: [1, 2, 3], startMs, stepMs: 60_000 });
+	await page.goto(`/sensors/export-gap?window=10000&at=${startMs + 30_000}`);
+	await pointAt(page, 0.2);
+	await page.keyboard.down("Shift");
+	await page.mouse.down();
+	await pointAt(page, 0.6);
+	await page.mouse.up();
+	await page.keyboard.up("Shift");
+	await page
+		.getByTestId("figures")
+		.getByRole("button", { name: /Export/ })
+		.click();
+	await page.getByTestId("export-save").click();
+	await expect(page.getByRole("dialog").getByRole("alert")).toContainText(/no samples/i);
 });

@@ -109,6 +109,51 @@ test("a trigger channel becomes events, and a channel a spectrogram", async ({ p
 	await expect(page.getByTestId("attribute-code").getByTestId("panel-value")).toHaveText("7");
 });
 
+test("a spectrogram has statistics, and is in the picture although it loads slowly", async ({
+	page,
+	platform,
+}) => {
+	const rows = Array.from({ length: 2_000 }, (_, index) =>
+		(4e-5 * Math.sin((index * Math.PI) / 5)).toFixed(8),
+	);
+	await importTable(platform, "volts", { header: "Cz (V)", rows, startMs: START, stepMs: 10 });
+	await platform.api("/api/sensors/volts/attributes/Cz", "PATCH", { attribute_type: "eeg" });
+	const held = Promise.withResolvers<void>();
+	await page.route(/spectrogram\?/, (route) => held.promise.then(() => route.continue()));
+	await page.goto(`/sensors/volts?lanes=Cz;spectrogram&window=10000&at=${START + 15_000}`);
+	await expect(page.getByTestId("attribute-Cz").getByRole("heading")).toHaveText("Cz");
+	await select(page, 0.2, 0.6);
+	await expect(page.getByTestId("range-statistics")).toContainText(/max\s*0\.000038/);
+
+	const download = page.waitForEvent("download");
+	await page.getByTestId("view-menu").click();
+	await page.getByTestId("save-picture").click();
+	await page.evaluate(async () => {
+		for (let frame = 0; frame < 10; frame++) await new Promise(requestAnimationFrame);
+	});
+	await expect(page.getByTestId("save-picture")).toHaveText("Preparing …");
+	held.resolve();
+	await download;
+});
+
+test("the actions of a lane's menu keep each other's settings", async ({ page, platform }) => {
+	await openCap(page, platform, "kept");
+	await page.goto(`/sensors/kept?lanes=Fp1;span=50,O1;filter=-x&window=10000&at=${START + 10_000}`);
+	const menu = () => openLaneMenu(page, "Fp1");
+	const lane = () => new URL(page.url()).searchParams.get("lanes")!.split(",")[0];
+	await (await menu()).getByLabel("Logarithmic axis").click();
+	await expect.poll(lane).toBe("Fp1;span=50;log");
+	await (await menu()).getByLabel("Maximum").fill("20");
+	await expect(page.getByRole("dialog")).toContainText("Only signals with the same filter can be overlaid.");
+	await press(page, "Set scale");
+	await (await menu()).getByLabel("Show as").selectOption("Spectrogram");
+	await (await menu()).getByLabel("Maximum").fill("30");
+	await press(page, "Set scale");
+	await expect.poll(lane).toBe("Fp1;othermax=20;max=30;log;spectrogram");
+	await (await menu()).getByLabel("Show as").selectOption("Lines");
+	await expect.poll(lane).toBe("Fp1;max=20;othermax=30;log");
+});
+
 test("late packets are no gaps, but unknown values are", async ({ page, platform }) => {
 	const lines = Array.from({ length: 256 * 20 }, (_, index) => {
 		const lateMs = 12 - 1.7 * (Math.floor(index / 12) % 8);
