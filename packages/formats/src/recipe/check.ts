@@ -81,7 +81,16 @@ export function check(signals: readonly CheckedSignal[], nowMs: number): Finding
 }
 
 function sortedNumbers(values: ArrayLike<unknown>): Float64Array {
-	return Float64Array.from(Array.from(values).filter(Number.isFinite) as number[]).sort();
+	const numbers = new Float64Array(values.length);
+	let count = 0;
+	let isSorted = true;
+	for (let at = 0; at < values.length; at++) {
+		const value = values[at] as number;
+		if (!Number.isFinite(value)) continue;
+		if (count > 0 && value <= numbers[count - 1]!) isSorted = false;
+		numbers[count++] = value;
+	}
+	return isSorted ? numbers.subarray(0, count) : numbers.subarray(0, count).sort();
 }
 
 function timestamps(
@@ -132,8 +141,11 @@ function mixed(signals: readonly CheckedSignal[]): Finding[] {
 }
 
 function repeatedOutlier({ name }: CheckedSignal, sorted: Float64Array): Finding | undefined {
-	for (const value of [sorted[0]!, sorted.at(-1)!]) {
-		const others = sorted.filter((each) => each !== value);
+	const [lowest = 0, highest = 0] = [sorted[0], sorted.at(-1)];
+	for (const [value, others] of [
+		[lowest, sorted.subarray(sorted.lastIndexOf(lowest) + 1)],
+		[highest, sorted.subarray(0, sorted.indexOf(highest))],
+	] as const) {
 		const min = others[0]!;
 		const max = others.at(-1)!;
 		const isFar = max > min && Math.max(min - value, value - max) > FAR_OFF * (max - min);
@@ -174,6 +186,7 @@ function implausible({ name, type, unit }: CheckedSignal, sorted: Float64Array):
 }
 
 function numbersInText({ name, values }: CheckedSignal): Finding | undefined {
+	if (values instanceof Float64Array) return undefined;
 	const texts = Array.from(values).filter(
 		(value) =>
 			typeof value === "string" &&
@@ -190,12 +203,16 @@ function numbersInText({ name, values }: CheckedSignal): Finding | undefined {
 
 function checkTimes({ times }: CheckedSignal, nowMs: number): Finding[] {
 	const sorted = sortedNumbers(times);
-	const steps = sorted
-		.slice(1)
-		.map((time, at) => time - sorted[at]!)
-		.sort();
-	const median = steps[steps.length >> 1]!;
-	const jumps = steps.filter((step) => step > 25 * DAY_MS && step > 20 * median);
+	const steps = sorted.slice(1);
+	let [shortest, longest] = [Number.POSITIVE_INFINITY, 0];
+	for (let at = 0; at < steps.length; at++) {
+		steps[at]! -= sorted[at]!;
+		shortest = Math.min(shortest, steps[at]!);
+		longest = Math.max(longest, steps[at]!);
+	}
+	const isLong = longest > 25 * DAY_MS;
+	// Sorting is slow, and most times are not suspicious whatever their median is.
+	const median = shortest === 0 || isLong ? steps.sort()[steps.length >> 1]! : shortest;
 	const findings: Finding[] = [];
 	if (sorted.at(-1)! > nowMs + CLOCK_TOLERANCE_MS)
 		findings.push({
@@ -207,7 +224,7 @@ function checkTimes({ times }: CheckedSignal, nowMs: number): Finding[] {
 			code: "collapsed",
 			phrase: phrase`Most samples share their time with another. Check the fields for the time and the sensor.`,
 		});
-	else if (jumps.length > 0)
+	else if (isLong && longest > 20 * median)
 		findings.push({
 			code: "scattered",
 			phrase: phrase`The times jump by a month or more. Check the order of day and month, and the time unit.`,

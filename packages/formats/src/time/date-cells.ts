@@ -15,30 +15,36 @@ export const YEAR_LAST =
 /** `10:00`, `10:00:00.250`, `59:30.5`, `10:00 PM`. */
 export const CLOCK = /^(\d{1,3}):(\d\d)(?::(\d\d))?(?:[.,](\d{1,9}))?\s*([AP]M)?$/i;
 
-/** Captures the text before and after the seconds of a time. */
-const AROUND_SECONDS = /^([^:]*:\d\d:)[0-5]\d(?:[.,]\d{1,9})?(?![\d.,])(.*)$/;
+/** Captures the text before and after the minutes and seconds of a time. */
+const AROUND_MINUTES = /^([^:]*:)[0-5]\d:[0-5]\d(?:[.,]\d{1,9})?(?![\d.,])(.*)$/;
+
+/** A parsed time. It returns the time, in ms, at which its clock shows `laterMs` more. */
+type ParsedTime = (laterMs: number) => number;
+
+const NO_TIME: ParsedTime = () => Number.NaN;
 
 /** Returns a parser for {@link YEAR_FIRST}. */
 export function yearFirstReader(clock: LocalClock): ReadTime {
-	return byMinute((cell) => {
+	return byHour((cell) => {
 		const parts = YEAR_FIRST.exec(cell);
-		if (parts === null) return Number.NaN;
+		if (parts === null) return NO_TIME;
 		const wall = dayMs(Number(parts[1]), Number(parts[2]), Number(parts[3])) + clockMs(parts.slice(4), 24);
 		return toUtc(wall, parts[9], clock);
 	});
 }
 
-function toUtc(wall: number, zone: string | undefined, clock: LocalClock): number {
-	if (zone === undefined) return clock.toUtc(wall);
+function toUtc(wall: number, zone: string | undefined, clock: LocalClock): ParsedTime {
+	if (zone === undefined) return (laterMs) => clock.toUtc(wall + laterMs);
 	const [, sign, hours = 0, minutes = 0] = /^([+-])(\d\d):?(\d\d)?$/.exec(zone) ?? [];
-	return wall - (sign === "-" ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * 60_000;
+	const utc = wall - (sign === "-" ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * 60_000;
+	return (laterMs) => utc + laterMs;
 }
 
 /** Returns a parser for {@link YEAR_LAST}. `order` is the component that comes first. */
 export function yearLastReader(clock: LocalClock, order: "day" | "month"): ReadTime {
-	return byMinute((cell) => {
+	return byHour((cell) => {
 		const parts = YEAR_LAST.exec(cell);
-		if (parts === null) return Number.NaN;
+		if (parts === null) return NO_TIME;
 		const [day, month] = order === "day" ? [parts[1], parts[3]] : [parts[3], parts[1]];
 		const dateMs = dayMs(fullYear(Number(parts[4])), Number(month), Number(day));
 		return toUtc(dateMs + clockMs(parts.slice(5), 24), parts[10], clock);
@@ -51,13 +57,15 @@ export function yearLastReader(clock: LocalClock, order: "day" | "month"): ReadT
  * @param isMinutes whether `12:34` means minutes and seconds
  */
 export function clockReader(isMinutes: boolean): ReadTime {
-	const read = byMinute((cell) => {
+	const read = byHour((cell) => {
 		const parts = CLOCK.exec(cell);
-		if (parts === null) return Number.NaN;
+		if (parts === null) return NO_TIME;
 		const [, first, second, third, fraction] = parts;
-		if (isMinutes && third === undefined)
-			return Number(first) * 60_000 + clockMs(["0", "0", second, fraction]);
-		return clockMs(parts.slice(1));
+		const time =
+			isMinutes && third === undefined
+				? Number(first) * 60_000 + clockMs(["0", "0", second, fraction])
+				: clockMs(parts.slice(1));
+		return (laterMs) => time + laterMs;
 	});
 	const periodMs = isMinutes ? 3_600_000 : 86_400_000;
 	let last = 0;
@@ -85,23 +93,34 @@ function clockMs(
 	return ((hours * 60 + Number(minute)) * 60 + Number(second)) * 1_000 + Number(`0.${fraction}e3`);
 }
 
-/** Caches the parsed minute. Most rows share it with the previous row, so only their seconds need parsing. */
-function byMinute(read: ReadTime): ReadTime {
+/** Caches the parsed hour. Most rows share it with the previous row, so only their minutes and seconds need parsing. */
+function byHour(parse: (cell: string) => ParsedTime): ReadTime {
 	let head = "";
 	let tail = "";
-	let minute = Number.NaN;
-	const withinMinute = (cell: string): number =>
-		minute + secondsMs(cell, head.length, cell.length - tail.length);
+	let hour = NO_TIME;
+	let minutes = Number.NaN;
+	let minuteMs = Number.NaN;
+	const withinHour = (cell: string): number => {
+		const at = head.length;
+		// Minutes have the same digits as whole seconds.
+		const own = cell.charCodeAt(at + 2) === 58 ? secondsMs(cell, at, at + 2) / 1_000 : Number.NaN;
+		const seconds = secondsMs(cell, at + 3, cell.length - tail.length);
+		if (Number.isNaN(own + seconds)) return Number.NaN;
+		if (own !== minutes) minuteMs = hour(own * 60_000);
+		minutes = own;
+		return minuteMs + seconds;
+	};
 	return (cell) => {
 		if (cell.slice(0, head.length) === head && cell.endsWith(tail)) {
-			const time = withinMinute(cell);
+			const time = withinHour(cell);
 			if (!Number.isNaN(time)) return time;
 		}
-		const parts = AROUND_SECONDS.exec(cell);
-		if (parts === null) return read(cell.trim());
+		const parts = AROUND_MINUTES.exec(cell);
+		if (parts === null) return parse(cell.trim())(0);
 		[, head = "", tail = ""] = parts;
-		minute = read(`${head}00${tail}`.trim());
-		return withinMinute(cell);
+		hour = parse(`${head}00:00${tail}`.trim());
+		minutes = Number.NaN;
+		return withinHour(cell);
 	};
 }
 

@@ -129,11 +129,12 @@ export class ImportRun {
 	#checkBlock(writer: Writer, { signal, times, values }: SampleBlock): void {
 		if (Math.log2(++writer.blocks) % 2 !== 0 || signal.attributeId !== undefined) return;
 		const { attributeType: type, unit } = writer.imported.described;
+		const leading = times.subarray(0, CHECKED_SAMPLES);
 		const checked = {
 			name: signal.name,
 			type,
 			unit,
-			times: times.subarray(0, CHECKED_SAMPLES).filter(isStorable),
+			times: leading.every(isStorable) ? leading : leading.filter(isStorable),
 			values: signal.fields ? [] : values.slice(0, CHECKED_SAMPLES),
 		};
 		for (const finding of check([checked], this.#nowMs)) {
