@@ -35,6 +35,7 @@ import { S3Storage } from "../../src/storage/blobs/shared/s3-storage.ts";
 import type { SharedStorage } from "../../src/storage/blobs/shared/shared-storage.ts";
 import { parseStorageUrl, type S3Location } from "../../src/storage/blobs/shared/storage-url.ts";
 import { bindStore, localStore } from "../../src/storage/blobs/store-binding.ts";
+import { CopyRowReader } from "../../src/storage/history/read/copy-row-reader.ts";
 import { ChunkPartitions } from "../../src/storage/history/write/chunk-partitions.ts";
 import { RepoReplicatorPool } from "../../src/storage/history/write/repo-replicator-pool.ts";
 import { launchPgBouncer, PGBOUNCER } from "../harness/launch-pgbouncer.ts";
@@ -186,14 +187,14 @@ describe("backup and restore", () => {
 		// Moves the rows out of the default partition.
 		await new ChunkPartitions(systemClock).ensure(writer, [day]);
 		await writer.query(insert, [new Date(0)]);
-		const lines: string[] = [];
-		for (const { content } of snapshot.tables())
-			lines.push(
-				...Buffer.concat(await Readable.from(content).toArray())
-					.toString()
-					.split("\n"),
-			);
-		const copied = lines.filter((line) => line.startsWith("999\t"));
+		const copied: string[] = [];
+		const collect = (fields: readonly (Buffer | null)[]): void => {
+			if (fields[0]!.readInt32BE() === 999) copied.push(fields.map((field) => field?.toString("hex")).join());
+		};
+		for await (const { content, header } of snapshot.tables()) {
+			const bytes = Buffer.concat(await Readable.from(content).toArray());
+			if (header.kind === "table" && header.isBinary) await new CopyRowReader(collect).push(bytes);
+		}
 		expect([copied.length, new Set(copied).size]).toEqual([expected.rows[0].count, 20_000]);
 		await writer.query("begin; lock table sensor_attribute_chunks_default nowait");
 		for (const client of [reader, writer]) client.release(true);

@@ -36,9 +36,18 @@ export interface Manifest extends DatabaseDescription {
 	readonly secret: SecretFingerprint | null;
 }
 
+/** Introduces rows of a table. */
+export interface TableHeader {
+	readonly kind: "table";
+	readonly name: string;
+	/** Whether the rows have the binary format of COPY instead of its text format. */
+	readonly isBinary?: boolean;
+}
+
 /**
  * An entry of a backup. Entries appear in this order: state files with their path in `DATA_DIR`, the manifest, stored
- * files, and tables in the text format of COPY. A `deleted-blob` is a stored file that was deleted after the snapshot.
+ * files, and tables. A table is one entry in the text format of COPY, or any number of entries in its binary format. A
+ * `deleted-blob` is a stored file that was deleted after the snapshot.
  */
 export interface BackupEntry {
 	readonly header:
@@ -46,6 +55,6 @@ export interface BackupEntry {
 		| Manifest
 		| { readonly kind: "blob"; readonly hash: string }
 		| { readonly kind: "deleted-blob"; readonly hash: string }
-		| { readonly kind: "table"; readonly name: string };
+		| TableHeader;
 	readonly content: AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
 }

@@ -10,7 +10,7 @@ import {
 	lockMigrations,
 } from "../../infrastructure/database/migrate.ts";
 import { runningServer } from "../../infrastructure/database/server-lease.ts";
-import type { BackupEntry, DatabaseDescription, TableDescription } from "./backup-entry.ts";
+import type { BackupEntry, DatabaseDescription, TableDescription, TableHeader } from "./backup-entry.ts";
 import { listTables, NO_TRANSACTION_TIMEOUT, quote, TRANSACTION_SETTINGS } from "./long-transaction.ts";
 
 /** Validates a partition bound from the backup, because the bound is inserted into an SQL statement. */
@@ -109,11 +109,11 @@ export class DatabaseRestore {
 		return tables.map(({ name }) => name).filter((name) => !own.has(name));
 	}
 
-	/** Loads a table's rows, unless {@link prepare} has reported the table as unknown. */
-	async load(name: string, content: BackupEntry["content"]): Promise<void> {
+	/** Loads rows of a table, unless {@link prepare} has reported the table as unknown. */
+	async load({ isBinary, name }: TableHeader, content: BackupEntry["content"]): Promise<void> {
 		const table = this.#tables.get(name);
 		if (table === undefined) return;
-		const statement = `copy ${quote(name)} (${table.columns.map(quote).join()}) from stdin`;
+		const statement = `copy ${quote(name)} (${table.columns.map(quote).join()}) from stdin (format ${isBinary ? "binary" : "text"})`;
 		await pipeline(content, this.#client.query(copyFrom(statement)));
 	}
 
@@ -126,7 +126,10 @@ export class DatabaseRestore {
 		for (const statement of this.#afterLoad) await client.query(statement);
 		// Analyze first, because a newer migration may drop one of these tables.
 		const roots = [...this.#tables.values()].filter(({ parent }) => parent === null);
-		await client.query(`analyze ${roots.map(({ name }) => quote(name)).join()}`);
+		// A tenth of the usual sample suffices until autovacuum has analysed the tables.
+		await client.query(
+			`set local default_statistics_target = 10; analyze ${roots.map(({ name }) => quote(name)).join()}`,
+		);
 		const migrations = await applyMigrations(kyselyOn(client), MIGRATIONS);
 		const present = new Set((await this.#objects()).map(({ identity }) => identity));
 		const unknown = this.#dropped

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type pg from "pg";
 import { to as copyTo } from "pg-copy-streams";
+import { MIGRATIONS } from "../../infrastructure/database/all-migrations.ts";
 import { kyselyOn } from "../../infrastructure/database/kysely-on.ts";
 import { appliedMigrations, installationSchema } from "../../infrastructure/database/migrate.ts";
 import type { BackupEntry, DatabaseDescription, SequenceState, TableDescription } from "./backup-entry.ts";
@@ -17,6 +18,9 @@ const TRANSIENT: readonly string[] = [
 	"session_results",
 	"kysely_migration_lock",
 ];
+
+/** Tables that are copied in binary format. As text, each bit of a packed sample would be a character to parse. */
+const BINARY: readonly (string | null)[] = ["sensor_attribute_chunks", "sensor_attribute_rollups"];
 
 /** Number of 8 kB pages per COPY statement. */
 const SLICE_PAGES = 128;
@@ -96,13 +100,30 @@ export class DatabaseSnapshot {
 		}
 	}
 
-	*tables(): Generator<BackupEntry> {
-		for (const table of this.#tables)
-			if (!table.isPartitioned)
-				yield { header: { kind: "table", name: table.name }, content: this.#rows(table) };
+	/** Yields the rows of all tables. The caller must read an entry's content before it requests the next one. */
+	async *tables(): AsyncGenerator<BackupEntry> {
+		const applied = new Set((await appliedMigrations(kyselyOn(this.#client))).map(({ name }) => name));
+		// An earlier version, which may read only text, must be able to restore a database that has not been upgraded.
+		const isCurrent = Object.keys(MIGRATIONS).every((name) => applied.has(name));
+		for (const table of this.#tables) {
+			if (table.isPartitioned) continue;
+			const header = { kind: "table", name: table.name } as const;
+			if (isCurrent && BINARY.includes(table.parent))
+				for await (const statement of this.#slices(table))
+					yield {
+						header: { ...header, isBinary: true },
+						content: this.#copy([`${statement} (format binary)`]),
+					};
+			else yield { header, content: this.#copy(this.#slices(table)) };
+		}
 	}
 
-	async *#rows({ columns, name }: TableDescription): AsyncGenerator<Buffer> {
+	async *#copy(statements: AsyncIterable<string> | Iterable<string>): AsyncGenerator<Buffer> {
+		for await (const statement of statements) yield* this.#client.query(copyTo(statement));
+	}
+
+	/** Yields the COPY statements for a table. Each must have finished before the next one is requested. */
+	async *#slices({ columns, name }: TableDescription): AsyncGenerator<string> {
 		const client = this.#client;
 		const { rows } = await client.query<{ pages: number; file: number }>(
 			`select pg_relation_size(oid) / current_setting('block_size')::int as pages, relfilenode as file
@@ -112,10 +133,8 @@ export class DatabaseSnapshot {
 		const { file, pages } = rows[0]!;
 		await client.query("savepoint slice");
 		for (let page = 0; page < pages; page += SLICE_PAGES) {
-			yield* client.query(
-				copyTo(`copy (select ${columns.map(quote).join()} from only ${quote(name)}
-					where ctid >= '(${page},0)' and ctid < '(${page + SLICE_PAGES},0)') to stdout`),
-			);
+			yield `copy (select ${columns.map(quote).join()} from only ${quote(name)}
+				where ctid >= '(${page},0)' and ctid < '(${page + SLICE_PAGES},0)') to stdout`;
 			// Releases the lock on a default partition. The snapshot remains.
 			await client.query("rollback to slice");
 		}

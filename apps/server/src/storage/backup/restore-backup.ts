@@ -79,7 +79,7 @@ export async function restoreBackup(
 		for await (const { content, header } of backup.entries(signal)) {
 			if (header.kind === "state") await staged.add(header.path, content);
 			else if (header.kind === "blob") await blobs.add(header.hash, content);
-			else if (header.kind === "table") await database.load(header.name, content);
+			else if (header.kind === "table") await database.load(header, content);
 		}
 		const { migrations, unknown } = await database.complete();
 		if (unknown.length > 0 && !dropUnknown)
