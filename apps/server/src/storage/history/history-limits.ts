@@ -68,7 +68,10 @@ export const HISTORY = {
 	chunkValues: 4_096,
 	/** Maximum size of the JSON text in a chunk of structured samples, in bytes. */
 	chunkJsonBytes: 256 * 1024,
-	/** Maximum duration of a chunk, in ms. Readers look back this far for chunks that extend into their range. */
+	/**
+	 * Readers look back this far for chunks that extend into their range, in ms. The duration of a longer chunk must be
+	 * in `history_hours.span_ms`.
+	 */
 	chunkSpanMs: 60_000,
 	/** Size of a merged row in bytes. It stays below PostgreSQL's TOAST threshold (2 032). */
 	mergedBytes: 1_950,
@@ -76,6 +79,11 @@ export const HISTORY = {
 	mergedJsonBytes: 32 * 1024,
 	/** An hour's chunks are merged if that reduces their number to this fraction or less. */
 	mergeGain: 0.6,
+	/**
+	 * An hour with at most this many samples needs no summaries of minutes, which would be ten times as large as the
+	 * samples. A fuller hour in the preceding `afterHours` overrides that, because each change of source costs a read a query.
+	 */
+	sparseHour: { samples: 128, afterHours: 72 },
 	/** Time after the end of an hour until it counts as closed, in ms. */
 	hourGraceMs: 600_000,
 	/** Fraction of time spent on merging and summarising. It reaches `most` at a backlog of `fullBacklog` series-hours. */
@@ -130,7 +138,7 @@ export const HISTORY = {
 	absences: 10_000,
 	/** Interval between the heartbeats that a running server writes to the database, in ms. */
 	heartbeatMs: 60_000,
-	/** Maximum number of unsummarised chunks read for one response. Longer ranges are sampled. */
+	/** Maximum number of unsummarised chunks read for one response, in addition to one per hour. Longer ranges are sampled. */
 	readChunks: 100_000,
 	/** Maximum number of queued history reads. Further reads are rejected. */
 	waitingReads: 1_000,

@@ -131,7 +131,8 @@ describe.each(["as written", "merged and packed"])("the documented Grafana query
 		const { partitions, samples } = await workOf(expand(QUERY, range));
 		expect(partitions).toEqual([partitionName(MIDNIGHT / DAY_MS)]);
 		// The plan has rounded means per chunk.
-		const chunkMs = form === "as written" ? 33 * MINUTE_MS : HOUR_MS;
+		// As written, a chunk ends after 100 samples, and one reaches beyond each end of the range.
+		const chunkMs = form === "as written" ? 30 * MINUTE_MS + 2 * 100 * STEP_MS : HOUR_MS;
 		expect(samples).toBeLessThan((1.1 * chunkMs) / STEP_MS);
 		const released = await workOf(expand(releasedListing("heartrate"), range));
 		expect(released.samples).toBeGreaterThan(0.9 * COUNT);

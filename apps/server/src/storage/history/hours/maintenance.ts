@@ -20,6 +20,8 @@ export interface MaintenanceOptions {
 	retention: RetentionDays;
 	/** Retention of the demo's samples in days, and the time from which it applies. Default: forever. */
 	demoRetention?: () => { days: number; from: number };
+	/** Returns whether the samples of slow series stay in the database indefinitely. Default: no. */
+	retainsSlowSamples?: () => boolean;
 	/** The clock by which data expires. Default: `clock`. */
 	expiryClock?: Pick<Clock, "now">;
 	/** Returns the number of samples queued for writing. Maintenance pauses while it is high. */
@@ -147,14 +149,18 @@ export class HistoryMaintenance implements Worker {
 
 	/** Processes one batch. @returns the number of series-hours in it */
 	async #workOnce(): Promise<number> {
-		const { clock, database, logger } = this.#options;
+		const { clock, database, logger, obtain, retainsSlowSamples } = this.#options;
 		const batch = await this.#find();
 		if (!batch) return 0;
 		const client = await database.get().pool.connect();
 		const startedAt = clock.monotonic();
 		let failure: Error | undefined;
 		try {
-			const done = await processHours(client, batch, this.#options.obtain);
+			const done = await processHours(
+				client,
+				{ ...batch, mayOmitMinutes: retainsSlowSamples?.() === true },
+				obtain,
+			);
 			this.processed += done;
 			this.backlog = Math.max(0, this.backlog - done);
 			this.#resize(batch.seriesIds.length, clock.monotonic() - startedAt);

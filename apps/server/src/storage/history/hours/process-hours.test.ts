@@ -118,6 +118,18 @@ describe("processHours", () => {
 		expect(await state()).toMatchObject({ chunks: 1, dirty: false });
 	});
 
+	it("does not overlook a sample that is committed between its snapshot and its lock", async () => {
+		const racing = work(async (text, client) => {
+			if (!text.includes("for update of h")) return;
+			await client.query("select");
+			series.append(HOUR + 5_500, -1);
+			await pool.drain();
+		});
+		await expect(racing).rejects.toThrow("could not serialize");
+		await work();
+		expect(await state()).toMatchObject({ chunks: 1, dirty: false, values: expect.arrayContaining([-1]) });
+	});
+
 	it("skips an hour that is locked by another process or is not dirty", async () => {
 		let second: unknown = "not asked";
 		await work(async (text) => {

@@ -19,6 +19,8 @@ export interface HourBatch {
 	/** Start of the hour, in ms. */
 	hour: number;
 	seriesIds: readonly number[];
+	/** Whether the sparse hours of slow series go without summaries of minutes. See `HISTORY.sparseHour`. */
+	mayOmitMinutes?: boolean;
 }
 
 interface HourRow extends Omit<StoredSeries, "value_kind"> {
@@ -26,6 +28,7 @@ interface HourRow extends Omit<StoredSeries, "value_kind"> {
 	value_kind: StoredSeries["value_kind"] | null;
 	expired: boolean;
 	span_ms: number;
+	may_omit_minutes: boolean;
 }
 
 /** The result of processing one series' hour. */
@@ -65,12 +68,9 @@ export async function processHours(
 	return done;
 }
 
-async function inTransaction(
-	client: pg.ClientBase,
-	{ hour, seriesIds }: HourBatch,
-	obtain: FetchFile,
-): Promise<number> {
-	const hourRows = await lockHours(client, hour, seriesIds);
+async function inTransaction(client: pg.ClientBase, batch: HourBatch, obtain: FetchFile): Promise<number> {
+	const { hour } = batch;
+	const hourRows = await lockHours(client, batch);
 	if (hourRows.length === 0) return 0;
 	await unregisterExpiredFiles(client, hour, hourRows.map(idOf));
 	await restoreDay(client, hourRows.map(idOf), hour, obtain);
@@ -105,17 +105,22 @@ const idOf = ({ series_id }: HourRow): number => series_id;
 
 async function lockHours(
 	client: pg.ClientBase,
-	hour: number,
-	seriesIds: readonly number[],
+	{ hour, mayOmitMinutes = false, seriesIds }: HourBatch,
 ): Promise<HourRow[]> {
+	const { afterHours, samples } = HISTORY.sparseHour;
 	const columns = SERIES_COLUMNS.filter((column) => column !== "series_id").map((column) => `a.${column}`);
 	const { rows } = await client.query<HourRow>(
 		`select h.series_id, ${columns.join(", ")}, h.span_ms,
-			h.expired_at is not null as expired
+			h.expired_at is not null as expired,
+			$3 and coalesce(a.sampling_rate_hz, 0) < ${HISTORY.waveformHz} and (
+				select true from sensor_attribute_rollups r
+				where r.series_id = h.series_id and level = 3600 and n[1] > ${samples}
+					and t0 >= $2::timestamptz - interval '${afterHours} hours' and t0 < $2::timestamptz limit 1
+			) is null as may_omit_minutes
 		from history_hours h left join sensor_attributes a on a.series_id = h.series_id
 		where h.series_id = any($1) and h.hour = $2::timestamptz and h.dirty
 		order by h.series_id for update of h skip locked`,
-		[seriesIds, timestamp(hour)],
+		[seriesIds, timestamp(hour), mayOmitMinutes],
 	);
 	return rows;
 }
@@ -163,10 +168,11 @@ async function processSeries(hourRow: HourRow, hour: number, chunks: readonly Ho
 	for (const row of merged?.rows ?? []) setSeriesId(row, 0, seriesId);
 	const isNumeric = value_kind !== null && value_kind !== "jsonb";
 	const rollups = isNumeric ? await summariseHour({ ...hourRow, value_kind }, hour, chunks) : [];
+	const isSparse = (rollups.at(-1)?.n[0] ?? 0) <= HISTORY.sparseHour.samples;
 	return {
 		seriesId,
 		rows: merged?.rows,
-		rollups,
+		rollups: isSparse && hourRow.may_omit_minutes ? rollups.slice(-1) : rollups,
 		spanMs: merged?.spanMs ?? spanOf(chunks),
 		replaced: merged?.replaced ?? 0,
 	};

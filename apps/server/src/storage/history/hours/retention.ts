@@ -5,6 +5,7 @@ import { inTransaction } from "../../../infrastructure/database/in-transaction.t
 import { isBackupRunning } from "../../backup/backup-lock.ts";
 import { HISTORY } from "../history-limits.ts";
 import { timestamp } from "../read/chunk-query.ts";
+import { MINUTE_LEVEL } from "./minute-summaries.ts";
 
 /** SQLSTATE of a lock timeout. */
 const LOCK_NOT_AVAILABLE = "55P03";
@@ -25,7 +26,8 @@ export interface RetentionDays {
  *
  * 1. If all samples of a day have expired, its partition is dropped, unless a backup is running.
  * 2. On other days, the expired hours of each series are flagged. Maintenance deletes them as it processes each hour.
- * 3. The samples of a closed hour do not expire until the hour is summarised, so that no rollup is lost.
+ * 3. The samples of a closed hour do not expire until the hour is summarised, so that no rollup is lost. An hour
+ *    without summaries of minutes is summarised again first.
  * 4. Rollups have their own retention period. An hour's row is deleted once it has neither samples nor rollups.
  * 5. The samples of a clock that is more than a day behind expire by their arrival.
  * 6. Pauses and server runs, which explain gaps, are retained as long as any samples or rollups.
@@ -62,8 +64,10 @@ export function cutoff(days: number, nowMs: number): number | undefined {
 }
 
 async function expireClass(pool: pg.Pool, isWaveform: boolean, before: number): Promise<void> {
+	const lacksMinutes = `cardinality(levels) > 0 and ${MINUTE_LEVEL} <> all(levels)`;
 	await pool.query(
-		`update history_hours h set expired_at = now(), dirty = true from sensor_attributes a
+		`update history_hours h set expired_at = case when not (${lacksMinutes}) then now() end, dirty = true
+		from sensor_attributes a
 		where a.series_id = h.series_id and h.hour < $1::timestamptz and h.expired_at is null
 			and (not h.dirty or a.value_kind = 'jsonb')
 			and (a.value_kind <> 'jsonb' and coalesce(a.sampling_rate_hz, 0) >= $2) = $3

@@ -30,7 +30,7 @@ export interface HistoryHoursTable {
 	hour: Date;
 	/** Whether samples have arrived since the hour was last merged and summarised. */
 	dirty: Generated<boolean>;
-	/** Duration of the hour's longest merged chunk, in ms. */
+	/** Duration of the hour's longest chunk, in ms. It may be 0 for chunks of up to `HISTORY.chunkSpanMs`. */
 	span_ms: Generated<number>;
 	/** The available summaries, by window length in seconds. */
 	levels: Generated<number[]>;

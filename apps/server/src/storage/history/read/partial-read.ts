@@ -20,9 +20,11 @@ export async function findTooLong(
 	if (parts.reduce((ms, { from, to }) => ms + to - from, 0) <= FULL_READ_MS) return tooLong;
 	let left: number = HISTORY.readChunks;
 	for (const part of parts) {
-		const count = await chunks.count(part, left);
-		if (count > left) tooLong.add(part);
-		else left -= count;
+		// Maintenance cannot reduce an hour to less than one chunk.
+		const limit = left + chunks.hours.within(part).length;
+		const count = await chunks.count(part, limit);
+		if (count > limit) tooLong.add(part);
+		else left = Math.min(left, limit - count);
 	}
 	return tooLong;
 }

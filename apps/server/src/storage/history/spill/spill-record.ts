@@ -54,6 +54,8 @@ interface RowIndex {
 	series: number;
 	t0: number;
 	samples: number;
+	/** Absent in older files, whose rows last at most `HISTORY.chunkSpanMs`. */
+	spanMs?: number;
 	waveform: boolean;
 	length: number;
 }
@@ -80,10 +82,10 @@ export function encodeRecord(number: number, group: SpillGroup): Buffer[] {
 	const indexIn = <T>(map: Map<T, number>, key: T) => getOrInsert(map, key, () => map.size);
 	const rows = group.rows.map((row) => {
 		indexIn(sensors, row.series.sensor);
-		const { bytes, samples, t0 } = row;
+		const { bytes, samples, spanMs, t0 } = row;
 		// Full spill files drop their waveforms.
 		const waveform = row.waveform && !row.series.sensor.isAcknowledged;
-		return { series: indexIn(series, row.series), t0, samples, waveform, length: bytes.length };
+		return { series: indexIn(series, row.series), t0, samples, spanMs, waveform, length: bytes.length };
 	});
 	const sessions = group.sessions.map(({ sensor, ...batch }) => ({
 		sensor: indexIn(sensors, sensor),
@@ -111,10 +113,10 @@ export function decodeRecord(payload: Buffer, handles: HandleDirectory): SpillGr
 	const sensors = index.sensors.map((descriptor) => handles.sensor(descriptor));
 	const series = index.series.map(({ sensor, descriptor }) => handles.series(sensors[sensor]!, descriptor));
 	let at = from;
-	const rows = index.rows.map(({ series: position, t0, samples, waveform, length }) => {
+	const rows = index.rows.map(({ series: position, t0, samples, spanMs = 0, waveform, length }) => {
 		const bytes = payload.subarray(at, at + length);
 		at += length;
-		return { series: series[position]!, t0, samples, waveform, bytes, ordinal: 0 };
+		return { series: series[position]!, t0, samples, spanMs, waveform, bytes, ordinal: 0 };
 	});
 	const sessions = index.sessions.map(({ sensor, ...batch }) => ({
 		sensor: sensors[sensor]!,

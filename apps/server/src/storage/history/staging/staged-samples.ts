@@ -76,6 +76,8 @@ export class StagedSamples {
 				provenance: "derived",
 			}),
 		);
+		// No other process adopts these samples, so it does not matter how one would store them from a spill file.
+		for (const sensor of this.#sensors) sensor.allowsLongRows = () => true;
 	}
 
 	/** Creates a series. It gets its real attribute id when it is adopted. */

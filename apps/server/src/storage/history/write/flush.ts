@@ -8,6 +8,8 @@ export interface SealedRow {
 	readonly series: SeriesHandle;
 	readonly t0: number;
 	readonly samples: number;
+	/** Time from `t0` to the last sample in ms, rounded up. */
+	readonly spanMs: number;
 	readonly bytes: Buffer;
 	/** Whether the row belongs to a waveform. Such rows are dropped first. */
 	readonly waveform: boolean;

@@ -46,6 +46,11 @@ export interface RepoReplicatorPoolOptions {
 	flushTimeoutMs?: number;
 	/** Whether replies wait for the database while it works, instead of the journal. Other nodes cannot read a journal. */
 	repliesAfterCommit?: boolean;
+	/**
+	 * Returns whether rows may last longer than `HISTORY.chunkSpanMs`; default: always. The previous release would store
+	 * such a row from a spill file without its duration, and reads that start within the row would miss it.
+	 */
+	allowsLongRows?: () => boolean;
 	/** Where rows go when the database is down and memory is full. Without it, the oldest rows are dropped. */
 	spill?: {
 		directory: string;
@@ -223,6 +228,7 @@ export class RepoReplicatorPool {
 		}
 		const queue = this.#queues[consistentHash(descriptor.sensorId, this.#queues.length)]!;
 		const sensor = new SensorHandle(descriptor, queue);
+		sensor.allowsLongRows = this.#options.allowsLongRows ?? sensor.allowsLongRows;
 		this.#sensors.set(descriptor.sensorId, sensor);
 		// Store a derived sensor immediately. Devices wait for their first sample, because a device may connect and leave
 		// without sending any.

@@ -1,3 +1,4 @@
+import { HOUR_MS } from "@sensocto/protocol";
 import * as fc from "fast-check";
 import { describe, expect, it, vi } from "vitest";
 import { HISTORY } from "../history-limits.ts";
@@ -47,7 +48,7 @@ describe("ShardQueue", () => {
 		const queue = new ShardQueue(report, 60_000);
 		const sensor = sensorOn(queue);
 		sensor.series(slow).append(5, 80);
-		sensor.series(slow).append(4, 79); // An earlier timestamp seals the first sample as a row.
+		sensor.series(slow).append(HOUR_MS, 79); // Another hour seals the first sample as a row.
 		fill(sensor, 10);
 		expect(queue.dropped).toBeGreaterThan(0);
 		expect(queue.dropped % HISTORY.chunkSamples).toBe(0);
@@ -102,9 +103,9 @@ describe("ShardQueue", () => {
 	it("drops other rows once no waveform is left", () => {
 		const queue = new ShardQueue(report, 1_000);
 		const series = sensorOn(queue).series(slow);
-		for (let t = 100; t > 0; t -= 1) series.append(t, t);
+		for (let t = 100; t > 0; t -= 1) series.append(t * HOUR_MS, t);
 		expect(queue.dropped).toBeGreaterThan(80);
-		expect(queue.take()!.rows.at(-1)!.t0).toBe(1);
+		expect(queue.take()!.rows.at(-1)!.t0).toBe(HOUR_MS);
 	});
 
 	it("fails only the barriers of a sensor that lost samples", () => {
@@ -238,9 +239,9 @@ describe("ShardQueue", () => {
 		expect(presence[0]!.atMs).toBe(1);
 	});
 
-	it("keeps a chunk within one UTC day and the maximum duration", () => {
+	it("keeps a waveform's chunk within one UTC day and the maximum duration", () => {
 		const queue = new ShardQueue(report);
-		const series = sensorOn(queue).series(slow);
+		const series = sensorOn(queue).series(waveform);
 		const midnight = Date.UTC(2026, 0, 2);
 		for (const t of [
 			midnight - 2,
@@ -262,7 +263,7 @@ describe("ShardQueue", () => {
 		const queue = new ShardQueue(report, 1_000, Number.POSITIVE_INFINITY);
 		const sensor = sensorOn(queue);
 		const done = vi.fn();
-		for (let t = 100; t > 0; t -= 1) sensor.series(slow).append(t, t);
+		for (let t = 100; t > 0; t -= 1) sensor.series(slow).append(t * HOUR_MS, t);
 		queue.addBarrier({ sensor, session: "a", seq: 7, done });
 		expect(queue.isOverLimit).toBe(true);
 		const group = queue.takeForSpill()!;
