@@ -28,7 +28,7 @@ test("a user registers, confirms their email, returns to the original page and s
 	await expect(page.getByTestId("nav-sensors")).toBeVisible();
 	await page.keyboard.press("Control+k");
 	await page.getByRole("combobox").fill("s");
-	await expect(page.getByRole("option", { name: /Settings/ })).toBeVisible();
+	await expect(page.getByRole("option", { name: /^Settings/ })).toBeVisible();
 	await expect(page.getByRole("option", { name: /Operations|Simulator|Tables/ })).toHaveCount(0);
 	await page.keyboard.press("Escape");
 

@@ -129,7 +129,8 @@ export class Listener {
 		await push(this.socket, topic, "scene", { every_ms: 1_000 });
 		const rooms = this.#world.rooms.map(({ id }) => id);
 		const people = NAMES.map((name) => this.#world.as(name).id);
-		await push(this.socket, topic, "follow", { sensors, rooms, people, since: 0 });
+		const followed = await push(this.socket, topic, "follow", { sensors, rooms, people, since: 0 });
+		expect(followed.error?.reason).not.toBe("invalid_payload");
 	}
 
 	/** Returns the copy of a room's document. Like a real client, it joins again if the server has closed the channel. */
