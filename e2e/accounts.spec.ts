@@ -52,7 +52,8 @@ test("a user registers, confirms their email, returns to the original page and s
 	const elsewhere = await page.context().newPage();
 	await elsewhere.goto("/sensors");
 	await expect(elsewhere.getByText("Connected")).toBeVisible();
-	await page.getByTestId("sign-out").click();
+	// The sign-in form can appear before the page reloads.
+	await Promise.all([page.waitForEvent("load"), page.getByTestId("sign-out").click()]);
 	await expect(page).toHaveURL(/\/sign-in/);
 	await expect(elsewhere).toHaveURL(/\/sign-in\?return=%2Fsensors/);
 	await page.goto("/sensors");

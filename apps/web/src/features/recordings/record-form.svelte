@@ -99,7 +99,7 @@ function begin(): Promise<void> {
 		</div>
 	{/if}
 	<Problem message={attempt.problem} />
-	<div class="modal-action m-0">
+	<div class="modal-action m-0 flex-wrap">
 		<button type="button" class="btn" onclick={close}>Cancel</button>
 		<button
 			type="submit"
