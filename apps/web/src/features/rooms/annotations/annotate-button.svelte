@@ -20,10 +20,13 @@ let at = $state(0);
 let text = $state("");
 let duration = $state(0);
 let chosenId = $state("");
+/** A sensor that was chosen in the open dialog stays on offer, or its annotation would silently apply to everyone. */
+let heldId = $derived(isOpen ? "" : undefined);
 /** The sensors that were present at the annotated time. */
 const sensors = $derived(
 	live.sensors.filter(
-		({ last_seen_at, status }) => status === "online" || (last_seen_at ?? 0) >= at - duration,
+		({ last_seen_at, sensor_id, status }) =>
+			status === "online" || (last_seen_at ?? 0) >= at - duration || sensor_id === heldId,
 	),
 );
 const sensorId = $derived(sensors.some(({ sensor_id }) => sensor_id === chosenId) ? chosenId : "");
@@ -76,7 +79,11 @@ const save = (close: () => void) =>
 			</label>
 			<label class="field">
 				Applies to
-				<select class="select" bind:value={() => sensorId, (id) => (chosenId = id)} data-testid="mark-sensor">
+				<select
+					class="select"
+					bind:value={() => sensorId, (id) => (chosenId = heldId = id)}
+					data-testid="mark-sensor"
+				>
 					<option value="">everyone</option>
 					{#each sensors as { sensor_id, sensor_name } (sensor_id)}
 						<option value={sensor_id}>{sensor_name}</option>
