@@ -33,6 +33,11 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
 		lines: ["alarm, * is 20, above 10, since * → * reached 20, above 10, on *"],
 	},
 	{
+		kind: "corrected result",
+		reason: "A guest has a time of joining, like any other member.",
+		lines: ["*GET /api/rooms/*/members*.joined_at: null → *"],
+	},
+	{
 		kind: "closed hole",
 		reason: "Removing a member renews the room's code.",
 		lines: ["*, removed: POST /api/rooms/join*.status: 403 → 404"],
