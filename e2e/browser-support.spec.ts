@@ -26,6 +26,8 @@ const OPTIONAL = [
 	"requestPaint",
 	"makeXRCompatible",
 	"XRWebGLLayer",
+	"getElementImageDefaultSize",
+	"texElementSubImage2D",
 	// The browser peer replaces the methods of the system clock that call these.
 	"setImmediate",
 	"clearImmediate",

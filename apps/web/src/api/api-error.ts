@@ -76,7 +76,7 @@ export class ApiError extends Error {
 	}
 }
 
-/** Replaces the validator's messages, which are English and meant for programmers. */
+/** Replaces the schema's messages, which are English and meant for programmers. */
 function fieldsOf({ details, error }: ErrorBody): Map<string, string> {
 	const issues = error === "invalid_request" && Array.isArray(details) ? details : [];
 	return new Map(issues.map((issue: Limits & { field: string }) => [issue.field, limitText(issue)]));

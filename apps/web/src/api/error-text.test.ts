@@ -26,7 +26,7 @@ describe("translateError", () => {
 });
 
 describe("ApiError", () => {
-	it("replaces the validator's messages with a sentence for each field", () => {
+	it("replaces the schema's messages with a sentence for each field", () => {
 		const details = [
 			{ field: "for_s", message: "Too big: expected number to be <=86400", maximum: 86_400 },
 			{ field: "webhook", message: "Invalid URL" },

@@ -15,7 +15,7 @@ const accountId = $derived(person.me?.email ? person.me.id : undefined);
 const browser = $derived(accountId === undefined ? undefined : new Loaded(accountApi.browserGuest()));
 const guest = $derived(browser?.value?.guest);
 const dismissalKey = $derived(`sensocto:unmerged:${accountId}`);
-let dismissedId = $derived(isOffer ? deviceStorage.getJson<string>(dismissalKey) : undefined);
+let dismissedId = $derived(isOffer ? deviceStorage.get(dismissalKey) : undefined);
 
 const merge = (guestId: string) =>
 	attempt.run(async () => {
@@ -27,7 +27,7 @@ const merge = (guestId: string) =>
 
 function dismiss(guestId: string): void {
 	dismissedId = guestId;
-	deviceStorage.setJson(dismissalKey, guestId);
+	deviceStorage.set(dismissalKey, guestId);
 }
 </script>
 
