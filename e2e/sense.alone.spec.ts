@@ -135,7 +135,7 @@ test("a phone buffers samples while the server is unresponsive or down, and deli
 	await expect(page.getByTestId("sharing")).toContainText(waiting);
 	await expect(page.getByTestId("sensor-name")).toBeDisabled();
 	// The lobby's code is not loaded yet, and must load without a page reload.
-	await navigateTo(page, "lobby");
+	await page.getByTestId("tab-lobby").click();
 	await expect(page.getByText("The page will open automatically")).toBeVisible();
 	await expect(page.getByTestId("sharing-note")).toContainText(waiting);
 	await platform.launch();
