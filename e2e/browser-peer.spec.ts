@@ -44,6 +44,7 @@ test("a link opens the room through the server's own relay, with the ticket's ri
 	await expect(reader.getByTestId("mark-text")).toHaveCount(0);
 	await expect.poll(() => lab.home.notes()).toContain(MARKUP);
 	await noteOn(writer, MARKUP).getByRole("button").click();
+	await writer.getByTestId("confirm").click();
 	await expect.poll(() => lab.home.notes()).toEqual(["first"]);
 });
 

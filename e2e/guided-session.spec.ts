@@ -170,7 +170,8 @@ test("a guest joins in four taps, follows a session with few controls, and retur
 	await expect(phone.getByText("Pauses are left out of the results.")).toBeVisible();
 	await expect(phone.getByText("Analysis options")).toHaveCount(0);
 	await page.getByTestId("sessions").click();
-	await expect(page.getByTestId("session")).toContainText("1 person");
+	// The host has attended too, without a sensor.
+	await expect(page.getByTestId("session")).toContainText("2 people");
 	await expect(page.getByLabel("Template")).toHaveValue(/^Same as/);
 	await context.close();
 });

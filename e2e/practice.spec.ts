@@ -11,7 +11,6 @@ import {
 } from "../apps/server/test/harness/past-session.ts";
 import { graveFindings } from "./fixtures/axe-violations.ts";
 import { emulatePhone } from "./fixtures/emulated-phone.ts";
-import { navigateTo } from "./fixtures/navigation.ts";
 import type { Platform } from "./fixtures/platform.ts";
 import { countTaps, joinAsGuest, visibleControls } from "./fixtures/room.ts";
 import { signIn } from "./fixtures/sign-in.ts";
@@ -152,7 +151,7 @@ test("a guest keeps their results, practises in one tap, and shares progress tha
 	await Promise.all([phone.waitForResponse(/\/practice$/), sharing.check()]);
 	const hostTaps = await countTaps(page);
 	await page.goto("/");
-	await navigateTo(page, "people");
+	await page.getByRole("link", { name: "All people" }).click();
 	const row = page.getByTestId("hosted-person");
 	await expect(row).toContainText(/Bo.*[56] days\s*· 3\d min.*Too few weeks to tell/s);
 	expect(await graveFindings(page)).toEqual([]);
