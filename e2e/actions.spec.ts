@@ -58,6 +58,10 @@ test.describe("on a server of its own", () => {
 		await expectSeen(page.locator("label:has([name=webhook])").getByRole("alert"), "nicht erlaubt");
 		expect(await graveFindings(page)).toEqual([]);
 		await page.locator("[name=webhook]").fill("");
+		await page.getByTestId("threshold-below").fill("950");
+		await page.getByTestId("threshold-save").click();
+		await expectSeen(page.locator("label:has([name=below])").getByRole("alert"), "muss höher sein");
+		await page.getByTestId("threshold-below").fill("");
 		await page.getByTestId("threshold-save").dblclick();
 		await expect(page.getByRole("dialog")).toHaveCount(0);
 		expect(await platform.api("/api/me/thresholds")).toMatchObject({ thresholds: [{ above: 900 }] });
@@ -79,7 +83,11 @@ test.describe("on a server of its own", () => {
 		await openControl(page, "sensor-care");
 		const repair = page.getByTestId("repair");
 		await repair.getByText("Repair samples").click();
+		await repair.getByRole("spinbutton").first().fill("99999999");
+		await button(repair, "Apply").click();
+		await expect(repair.getByRole("alert")).toContainText("between the years 1970 and 9999");
 		await repair.getByLabel("Action").selectOption("rescale");
+		await expect(repair.getByRole("alert")).toHaveCount(0);
 		await button(repair, "Apply").click();
 		await expectSeen(repair.getByRole("alert"), "Enter a factor other than 1, or a number to add.");
 		await repair.getByLabel("Multiply by").fill("10");

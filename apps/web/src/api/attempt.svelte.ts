@@ -76,6 +76,8 @@ export class Attempt {
 			restore();
 			const { fields, message } = ApiError.from(thrown);
 			if (!showFieldProblems(form, fields)) void this.#report(message);
+			// The browser can reject the next submission before this method runs, so an edit removes the error.
+			form?.addEventListener("input", () => (this.#actionProblem = ""), { once: true });
 		} finally {
 			if (control) this.#busy.delete(control);
 			this.#runningCount--;

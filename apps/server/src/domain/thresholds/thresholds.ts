@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { ListenerSet, SensoctoError } from "@sensocto/protocol";
+import { ListenerSet, phrase, SensoctoError } from "@sensocto/protocol";
 import type { QuietHours, Threshold as ThresholdAnswer } from "@sensocto/protocol/schemas";
 import type { Clock } from "@sensocto/supervision";
 import { sql, type Updateable } from "kysely";
@@ -452,7 +452,6 @@ function checkPossible(choice: Threshold): void {
 		throw new SensoctoError("bad_request", { received: "a threshold without a condition" });
 	if (!isPossible(choice))
 		throw new SensoctoError("bad_request", {
-			received:
-				"limits that are too close together: `above` must exceed `below` by more than twice the margin",
+			received: phrase`limits that are too close together: the upper one must exceed the lower one by more than twice the margin`,
 		});
 }

@@ -1,4 +1,5 @@
 import type { Attachment } from "svelte/attachments";
+import { word } from "../../text/word.ts";
 import { validityText } from "./validity-text.ts";
 
 type Field = HTMLInputElement | HTMLSelectElement | HTMLTextAreaElement;
@@ -72,5 +73,6 @@ export function showFieldProblems(
 
 /** Makes a field invalid while there is a message, for a rule that no HTML attribute can state. */
 export function invalidWith(message: string | false): Attachment<Field> {
-	return (field) => field.setCustomValidity(message || "");
+	// The build does not translate the texts within `{@attach}`.
+	return (field) => field.setCustomValidity(message ? word(message) : "");
 }

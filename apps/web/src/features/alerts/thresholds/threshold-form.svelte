@@ -159,6 +159,12 @@ async function save(): Promise<void> {
 					name="below"
 					bind:value={below}
 					data-testid="threshold-below"
+					{@attach invalidWith(
+						bounds.above !== null &&
+							bounds.below !== null &&
+							bounds.above <= bounds.below &&
+							"The upper limit must be higher than the lower one.",
+					)}
 				>
 			</label>
 		</div>
