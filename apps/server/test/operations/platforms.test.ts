@@ -199,7 +199,7 @@ it("explains what to install on musl", async () => {
 	const { platformNode } = await import(repositoryFile("bin/platform-node.mjs"));
 	const alpine = { platform: "linux", arch: "x64", execPath: "/usr/bin/node", report: process.report };
 	expect(() => platformNode({ ...alpine, version: "v22.0.0" })).toThrow(/Alpine.*Install Node 26/);
-	expect(platformNode({ ...alpine, version: "v24.0.0" })).toBe("/usr/bin/node");
+	expect(platformNode({ ...alpine, version: "v26.0.0" })).toBe("/usr/bin/node");
 	expect(() => installedNative("linux", "x64")).toThrow(/apk add postgresql18.*DATABASE_URL/);
 });
 
