@@ -12,6 +12,31 @@ interface AcceptedDifference {
 export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
 	{
 		kind: "not in the manual",
+		reason:
+			"The schema library describes the same rules with other patterns. It now shows that capitals are allowed.",
+		lines: [
+			'OpenAPI: routes *.pattern: "*|<id>|<id>)$" → "*|<id>|[fF]{8}-[fF]{4}-[fF]{4}-[fF]{4}-[fF]{12})$"',
+			'OpenAPI: routes *.last_path.*.format: "starts_with" → nothing',
+			"OpenAPI: routes *.color.anyOf*.pattern: * → *da-fA-F]{6}*",
+		],
+	},
+	{
+		kind: "closed hole",
+		reason: "A new member gets no value from before joining.",
+		lines: ["sharing, Newcomer*: POST /api/rooms/join (2) *.attributes[level].last_*: * → null"],
+	},
+	{
+		kind: "corrected result",
+		reason: "Beat intervals without a unit are stored as sent, and are not added to a signal in ms.",
+		lines: [
+			"new: daily import, beats-in-seconds: *",
+			"upgraded: daily import, beats-*: import of * (2) .status: 200 → 422",
+			"upgraded: daily import, beats-*: samples of *(-80 +0 of 241 lines)*",
+			"upgraded: daily import, beats-*: sensor *.last_value.*",
+		],
+	},
+	{
+		kind: "not in the manual",
 		reason: "The search has one list, and a deletion is undone like any other edit.",
 		lines: [
 			"account, *: GET /api/search?* .body.sensors: * → nothing",
