@@ -29,7 +29,9 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
 		kind: "corrected result",
 		reason: "Beat intervals without a unit are stored as sent, and are not added to a signal in ms.",
 		lines: [
-			"new: daily import, beats-in-seconds: *",
+			"new: daily import, beats-in-seconds: import of *.problems[*",
+			'new: daily import, beats-in-seconds: *"800 at *" → "0.8 at *',
+			"new: daily import, beats-in-seconds: *.last_value.payload: * → 0.8*",
 			"upgraded: daily import, beats-*: import of * (2) .status: 200 → 422",
 			"upgraded: daily import, beats-*: samples of *(-80 +0 of 241 lines)*",
 			"upgraded: daily import, beats-*: sensor *.last_value.*",
