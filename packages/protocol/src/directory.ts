@@ -1,3 +1,4 @@
+import { isSameControl } from "./control.ts";
 import type { AttributeSummary, SensorSummary } from "./sensor-summary.ts";
 
 /** How a viewer receives changes to the sensor list: not at all, as full summaries, or as diffs. */
@@ -121,7 +122,9 @@ function sameAttributes(before: readonly AttributeSummary[], now: readonly Attri
 		now.every((attribute, i) => {
 			const other = before[i]!;
 			return (
-				attribute.attribute_id === other.attribute_id && FIXED.every((key) => attribute[key] === other[key])
+				attribute.attribute_id === other.attribute_id &&
+				FIXED.every((key) => attribute[key] === other[key]) &&
+				isSameControl(attribute.control, other.control)
 			);
 		})
 	);

@@ -34,6 +34,7 @@ export * from "./changes.ts";
 export { detectWebhookFormat, isChatWebhook } from "./chat-webhook.ts";
 export * from "./clock-periods.ts";
 export * from "./connector-join.ts";
+export * from "./control.ts";
 export * from "./custom-webhook.ts";
 export type * from "./dashboard.ts";
 export * from "./delivery.ts";

@@ -2,6 +2,7 @@ import { type AttributeName, readAttributeName } from "./attribute-name.ts";
 import type { AttributeType } from "./catalogue/attribute-type.ts";
 import { attributeType, OTHER_NUMBER, typeOfAttribute } from "./catalogue/catalogue.ts";
 import { inferAttributeType } from "./catalogue/infer.ts";
+import { type Control, readControl } from "./control.ts";
 import { readText } from "./ids.ts";
 import { isRecord, type JsonRecord } from "./json.ts";
 import { LIMITS } from "./limits.ts";
@@ -23,6 +24,8 @@ export interface AttributeMetadata {
 	display_name?: string;
 	/** Set if the device computes the attribute from other measurements. */
 	provenance?: "derived";
+	/** Set if the attribute accepts commands. */
+	control?: Control;
 }
 
 /** Declared attributes by id; without a prototype, since an attribute may be called `constructor`. */
@@ -55,6 +58,8 @@ export function readAttributeMetadata(attributeId: string, metadata: JsonRecord)
 	const name = readText(metadata.display_name, LIMITS.nameLength);
 	if (name !== undefined) attribute.display_name = name;
 	if (metadata.provenance === "derived") attribute.provenance = "derived";
+	const control = readControl(metadata.control);
+	if (control !== undefined) attribute.control = control;
 	return attribute;
 }
 

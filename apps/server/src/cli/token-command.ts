@@ -14,7 +14,7 @@ export async function tokenCommand(args: readonly string[]): Promise<number> {
 	const { positionals, values } = parseArgs({
 		args: [...args],
 		allowPositionals: true,
-		options: { days: { type: "string" }, "no-expiry": { type: "boolean" } },
+		options: { days: { type: "string" }, "no-expiry": { type: "boolean" }, commands: { type: "boolean" } },
 	});
 	const [action, subject] = positionals;
 	const days = values.days === undefined || values["no-expiry"] ? null : Number(values.days);
@@ -24,7 +24,7 @@ export async function tokenCommand(args: readonly string[]): Promise<number> {
 		(days !== null && !(days > 0 && days <= MAX_DAYS))
 	) {
 		console.error(
-			`Usage: sensocto token create NAME [--days N | --no-expiry] | sensocto token keep ID | sensocto token revoke ID (N: above 0, at most ${MAX_DAYS})`,
+			`Usage: sensocto token create NAME [--days N | --no-expiry] [--commands] | sensocto token keep ID | sensocto token revoke ID (N: above 0, at most ${MAX_DAYS})`,
 		);
 		return 64;
 	}
@@ -42,12 +42,13 @@ export async function tokenCommand(args: readonly string[]): Promise<number> {
 			return isFound ? 0 : 1;
 		}
 		const ttlMs = (days ?? Number.POSITIVE_INFINITY) * DAY_MS;
-		const { id, secret, expiresAtMs } = await tokens.issue({ purpose: "api", subject, ttlMs });
+		const claims = values.commands ? { may_command: true } : {};
+		const { id, secret, expiresAtMs } = await tokens.issue({ purpose: "api", subject, ttlMs, claims });
 		await audit.write(OPEN, {
 			action: "create a token",
 			entity: "tokens",
 			entityId: id,
-			changes: { name: subject },
+			changes: { name: subject, ...claims },
 		});
 		const validity = days === null ? "never expires" : `valid until ${new Date(expiresAtMs).toISOString()}`;
 		console.log(`${secret}\n\nid ${id}, for ${subject}, ${validity}. The token is shown only once.`);

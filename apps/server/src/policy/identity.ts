@@ -26,6 +26,8 @@ type Credential =
 			readonly tokenId?: string;
 			/** The owner's {@link User.epoch}. */
 			readonly epoch?: number;
+			/** Set if the token was created with the permission to send commands. */
+			readonly mayCommand?: true;
 			/** True for the simulator and the host sensor, which run inside the server. */
 			readonly isInternal?: true;
 			/** Set for a paired phone, which has only the permissions of `pairing.ts`. */

@@ -1,4 +1,5 @@
 import { isLiveForAdmins, rangesForAdmins, wasStopped } from "./admins.ts";
+import { mayCommand } from "./commands.ts";
 import { hasWritten, readsFormula } from "./formulas.ts";
 import {
 	clipRanges,
@@ -50,7 +51,7 @@ import { isOpenToDevices } from "./senders.ts";
  * and id, and the samples of {@link readableRanges}, but nothing live. To "share" a sensor is to start or pause sharing
  * its new samples.
  */
-export type Action = "see" | "see past" | "feed" | "change" | RoomAction;
+export type Action = "see" | "see past" | "feed" | "change" | "command" | RoomAction;
 
 /**
  * Whether a caller may perform an action on a resource. This is the only permission check, for every transport.
@@ -62,12 +63,14 @@ export type Action = "see" | "see past" | "feed" | "change" | RoomAction;
  *    resources. The first person to send data to a new sensor becomes its owner. A replay is visible only to callers
  *    who can also see the original sensor.
  * 3. A formula's sensor can only be read, and of all people only by its author.
- * 4. Routes and channels must respond to a resource that the caller may not see as if it did not exist.
+ * 4. Commands are the exception to full access; see {@link mayCommand}.
+ * 5. Routes and channels must respond to a resource that the caller may not see as if it did not exist.
  */
 export function may(who: Identity, action: Action, resource: Resource): boolean {
 	if (who.kind === "anonymous")
 		return who.feedsUnowned === true && action === "feed" && isOpenToDevices(resource);
 	if (!pairingAllows(who, action, resource)) return false;
+	if (action === "command") return mayCommand(who, resource);
 	const isRead = action === "see" || action === "see past";
 	if (who.kind === "view" && (!isRead || resource.kind !== "sensor" || !isNamed(who, resource.id)))
 		return false;

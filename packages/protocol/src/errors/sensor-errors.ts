@@ -87,6 +87,24 @@ export const SENSOR_ERRORS = defineErrors({
 		received: "This one already has a mapping from {topic}.",
 		advice: "Choose another sensor or signal, or delete the other mapping.",
 	},
+	not_a_control: {
+		status: 422,
+		expected: "This signal cannot receive commands.",
+		received: "Reason: {received}.",
+		advice: "See /help/controls for the ways to declare a control.",
+	},
+	invalid_command: {
+		status: 422,
+		expected: "A command's value must be one that the control accepts.",
+		received: "It accepts {accepted}.",
+		advice: "Send such a value.",
+	},
+	command_not_found: {
+		status: 404,
+		expected: "This signal has no command with this id.",
+		received: "The id was {id}.",
+		advice: "Read a command within an hour after its end.",
+	},
 	edit_not_found: {
 		status: 404,
 		expected: "The edit must be in the sensor's list of edits.",

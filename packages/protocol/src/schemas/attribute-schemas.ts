@@ -1,7 +1,9 @@
 import { z } from "zod";
 import { readAttributeName } from "../attribute-name.ts";
 import { inferAttributeType } from "../catalogue/infer.ts";
+import { readControl } from "../control.ts";
 import { LIMITS } from "../limits.ts";
+import { controlSchema } from "./control-schema.ts";
 import { textSchema } from "./text-schemas.ts";
 
 /** The declared rate of an attribute in Hz. */
@@ -15,6 +17,7 @@ export const attributeMetadataSchema = z.looseObject({
 	unit: z.literal("").or(textSchema(LIMITS.unitLength)).optional().catch(undefined),
 	display_name: textSchema(LIMITS.nameLength).optional().catch(undefined),
 	provenance: z.literal("derived").optional().catch(undefined),
+	control: z.preprocess(readControl, controlSchema.optional()),
 });
 
 /** An attribute name. Parsing adds the attribute id that is derived from the name. */
@@ -44,6 +47,7 @@ const registerSchema = z
 			unit: metadata.attribute_type === undefined ? metadata.unit : metadata.unit || undefined,
 			display_name: metadata.display_name ?? name,
 			provenance: metadata.provenance,
+			control: metadata.control,
 		},
 	}));
 

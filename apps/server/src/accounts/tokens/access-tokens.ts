@@ -2,7 +2,7 @@ import { BoundedMap } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import type { Identity } from "../../policy/identity.ts";
 import type { RecentCredentials, Verified } from "../recent-credentials.ts";
-import type { TokenStore } from "./token-store.ts";
+import { allowsCommands, type TokenStore } from "./token-store.ts";
 
 /** Time for which a verification result is cached, in ms. A revocation takes up to this long to apply. */
 const CACHE_MS = 2_000;
@@ -47,13 +47,14 @@ export class AccessTokens {
 	async #read(token: string): Promise<Verified | null> {
 		const stored = await this.#store.verify(token, "api");
 		if (stored === undefined) return null;
-		const { epoch, expiresAtMs, id, owner, subject } = stored;
+		const { claims, epoch, expiresAtMs, id, owner, subject } = stored;
 		const holder: Identity = {
 			kind: "token",
 			name: subject,
 			tokenId: id,
 			...(owner && { person: owner }),
 			...(epoch && { epoch }),
+			...(allowsCommands(claims) && { mayCommand: true }),
 		};
 		return { who: holder, expiresAtMs };
 	}

@@ -1,5 +1,5 @@
 import { createHash, randomBytes } from "node:crypto";
-import { phrase, SensoctoError } from "@sensocto/protocol";
+import { isRecord, phrase, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { sql } from "kysely";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
@@ -30,6 +30,9 @@ const tokenLimit = (ownerId: string): RowLimit => ({
 });
 
 export type TokenPurpose = TokensTable["purpose"];
+
+/** Returns whether the claims of an access token permit commands. */
+export const allowsCommands = (claims: unknown): boolean => isRecord(claims) && claims.may_command === true;
 
 /** The data of a valid token. */
 export interface StoredToken {
@@ -151,17 +154,18 @@ export class TokenStore {
 	/** Returns an account's valid access tokens, newest first, without their secrets. */
 	async ofOwner(
 		ownerId: string,
-	): Promise<{ id: string; name: string; created_at: Date; expires_at: Date }[]> {
-		return this.#database
+	): Promise<{ id: string; name: string; created_at: Date; expires_at: Date; may_command: boolean }[]> {
+		const rows = await this.#database
 			.get()
 			.kysely.selectFrom("tokens")
-			.select(["id", "subject as name", "created_at", "expires_at"])
+			.select(["id", "subject as name", "created_at", "expires_at", "claims"])
 			.where("owner_id", "=", ownerId)
 			.where("purpose", "=", "api")
 			.where("revoked_at", "is", null)
 			.where("expires_at", ">", new Date(this.#clock.now()))
 			.orderBy("id", "desc")
 			.execute();
+		return rows.map(({ claims, ...token }) => ({ ...token, may_command: allowsCommands(claims) }));
 	}
 
 	/**

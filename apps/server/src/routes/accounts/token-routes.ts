@@ -16,6 +16,10 @@ const body = z.object({
 		.nullable()
 		.default(null)
 		.describe("Lifetime. Without one, the token is valid until it is revoked."),
+	may_command: z
+		.boolean()
+		.default(false)
+		.describe("Whether the token may send commands to its owner's controls."),
 });
 
 const createdToken = z.object({
@@ -54,11 +58,12 @@ export async function tokenRoutes(
 			// A token must not create other tokens, which would outlive its revocation.
 			if (request.identity.kind === "token") throw new SensoctoError("forbidden");
 			const ownerId = await me.account(request.identity);
-			const { days, name } = request.body;
+			const { days, may_command, name } = request.body;
 			const { expiresAtMs, id, secret } = await store.issue({
 				purpose: "api",
 				subject: name,
 				ownerId,
+				claims: may_command ? { may_command } : {},
 				ttlMs: (days ?? Number.POSITIVE_INFINITY) * DAY_MS,
 			});
 			return { id, token: secret, expires_at: new Date(expiresAtMs).toISOString() };

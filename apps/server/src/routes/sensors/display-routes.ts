@@ -155,6 +155,7 @@ export async function displayRoutes(app: TypedApp, context: DisplayRoutesContext
 				visibility: sensor.visibility,
 				...(start !== ALL_HISTORY && { shared_from: start }),
 				owner: sensor.owner === null ? "platform" : isMine ? "you" : "somebody",
+				may_command: may(identity, "command", sensor),
 				may_change: may(identity, "change", sensor) && !isLimited,
 				...(isLimited && { needs_admin_access: true }),
 			};

@@ -74,6 +74,7 @@ export const accessTokenSchema = z.object({
 	name: z.string(),
 	created_at: timeSchema,
 	expires_at: timeSchema.describe("In the year 9999 for a token that never expires."),
+	may_command: z.boolean().describe("Whether the token may send commands."),
 });
 
 /** All data stored about a user, except credentials. */

@@ -3,6 +3,7 @@ import { CLOCK_SOURCES } from "../../clock-periods.ts";
 import { HISTORY_GAP_REASONS } from "../../history-gap.ts";
 import type { JsonValue } from "../../json.ts";
 import { backpressureConfigSchema } from "../backpressure-schema.ts";
+import { controlSchema } from "../control-schema.ts";
 import { appliedFilter } from "./applied-filter.ts";
 import { timeSchema } from "./response.ts";
 
@@ -34,6 +35,7 @@ export const attributeSummarySchema = z.object({
 	min: bound.describe("Lower end of the user-defined display range, if set."),
 	max: bound.describe("Upper end of the user-defined display range, if set."),
 	color,
+	control: controlSchema.optional().describe("Set if the signal accepts commands."),
 	sampling_rate: z.number().describe("Hz, as declared."),
 	interval_ms: z.number().describe("Expected time between samples."),
 	provenance: z
@@ -310,6 +312,7 @@ export const sensorAccessSchema = z.object({
 		),
 	visibility: visibilitySchema,
 	owner: z.enum(["you", "somebody", "platform"]),
+	may_command: z.boolean().describe("Whether the caller may send commands to its controls."),
 	may_change: z.boolean(),
 	needs_admin_access: z
 		.literal(true)
