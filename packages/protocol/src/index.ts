@@ -137,4 +137,8 @@ export { combineScales, invertScale, isIdentityScale, type Scale, scaled } from 
 export { uuidV7 } from "./uuid-v7.ts";
 export * from "./viewer.ts";
 export * from "./viewer-requests.ts";
+export * from "./views/lane.ts";
+export * from "./views/lanes-query.ts";
+export * from "./views/signal-key.ts";
+export * from "./views/view.ts";
 export { MAX_WORN_SENSORS } from "./worn-sensors.ts";

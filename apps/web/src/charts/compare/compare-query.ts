@@ -1,31 +1,12 @@
-/** One signal of one sensor. */
-export interface SignalId {
-	readonly sensorId: string;
-	readonly attributeId: string;
-}
+import { readSignalKey, type SignalId, signalKey } from "@sensocto/protocol";
 
 /** Maximum number of compared signals. More cannot be distinguished by colour. */
 export const MAX_SIGNALS = 10;
 
-/** Encodes a signal for use in a URL. IDs may contain any character. */
-export function signalKey({ sensorId, attributeId }: SignalId): string {
-	return `${encodeURIComponent(sensorId)}/${encodeURIComponent(attributeId)}`;
-}
-
 /** Parses the signals of a URL parameter, skipping duplicates and invalid entries. */
 export function readSignals(text: string | null): SignalId[] {
 	const keys = new Set((text ?? "").split(","));
-	return [...keys]
-		.flatMap((key) => {
-			try {
-				const [sensorId = "", attributeId = "", ...rest] = key.split("/").map(decodeURIComponent);
-				return sensorId === "" || attributeId === "" || rest.length > 0 ? [] : [{ sensorId, attributeId }];
-			} catch {
-				// Skip entries with malformed percent-encoding.
-				return [];
-			}
-		})
-		.slice(0, MAX_SIGNALS);
+	return [...keys].flatMap((key) => readSignalKey(key) ?? []).slice(0, MAX_SIGNALS);
 }
 
 /** Encodes signals in the format that {@link readSignals} parses. */

@@ -1,8 +1,8 @@
 import type { SensorSummary } from "@sensocto/protocol";
+import { isViewWindow } from "@sensocto/protocol";
 import { commonLagMs } from "../../stores/clock/sensor-clock.ts";
 import { heartRateInstead } from "../readout/long-ecg.ts";
 import { primaryAttribute } from "../readout/primary-attribute.ts";
-import { isTrendWindow } from "../trend/trend-window.ts";
 import { compareHref, MAX_SIGNALS } from "./compare-query.ts";
 import { recordedSensors } from "./recorded-sensors.ts";
 
@@ -22,6 +22,6 @@ export function timeRangeHref(
 	});
 	// The viewer shows a sensor with an unconfirmed clock offset at its own times.
 	const at = end - commonLagMs(recorded);
-	const shown = isTrendWindow(windowMs) ? `&window=${windowMs}&at=${at}` : `&at=${at}`;
+	const shown = isViewWindow(windowMs) ? `&window=${windowMs}&at=${at}` : `&at=${at}`;
 	return compareHref(signals.slice(0, MAX_SIGNALS)) + shown;
 }

@@ -1,5 +1,6 @@
+import { isViewWindow } from "@sensocto/protocol";
 import { expect, it } from "vitest";
-import { defaultWindow, isTrendWindow } from "./trend-window.ts";
+import { defaultWindow } from "./trend-window.ts";
 
 it("defaults to a window that suits the fastest signal", () => {
 	expect(defaultWindow([4, 60_000])).toBe(10_000);
@@ -11,6 +12,6 @@ it("defaults to a window that suits the fastest signal", () => {
 });
 
 it("accepts any window from 5 ms to 50 years, in integer milliseconds", () => {
-	expect([5, 7_345, 30 * 86_400_000].every(isTrendWindow)).toBe(true);
-	expect([4, 1500.5, Number.NaN, 51 * 366 * 86_400_000].some(isTrendWindow)).toBe(false);
+	expect([5, 7_345, 30 * 86_400_000].every(isViewWindow)).toBe(true);
+	expect([4, 1500.5, Number.NaN, 51 * 366 * 86_400_000].some(isViewWindow)).toBe(false);
 });

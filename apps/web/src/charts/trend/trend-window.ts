@@ -1,17 +1,8 @@
-import { DAY_MS, HOUR_MS } from "@sensocto/protocol";
+import { DAY_MS, HOUR_MS, VIEW_LIMITS } from "@sensocto/protocol";
 import type { TimeRange } from "./trend-axis.svelte.ts";
 
 /** Preset window lengths on pages with history: 10 s, 1 min, 5 min, 1 h, 24 h. Zooming gives other lengths. */
 export const TREND_WINDOWS: readonly number[] = [10_000, 60_000, 300_000, HOUR_MS, DAY_MS];
-
-/** Zoom limits: the minimum and maximum window length. */
-const MIN_WINDOW_MS = 5;
-const MAX_WINDOW_MS = 50 * 366 * DAY_MS;
-
-/** Whether pages with history can show a window of this length. */
-export function isTrendWindow(ms: number): boolean {
-	return Number.isSafeInteger(ms) && ms >= MIN_WINDOW_MS && ms <= MAX_WINDOW_MS;
-}
 
 /** Returns a window length that suits the fastest of the given sample intervals. */
 export function defaultWindow(intervalsMs: readonly number[]): number {
@@ -29,8 +20,8 @@ export function fittedWindow(
 	bounds: TimeRange | undefined,
 ): { toMs: number; windowMs: number } {
 	const { fromMs: first, toMs: last } = bounds ?? { fromMs: 0, toMs: Number.POSITIVE_INFINITY };
-	const lengthMs = Math.min(range.toMs - range.fromMs, last - first, MAX_WINDOW_MS);
-	const windowMs = Math.round(Math.max(MIN_WINDOW_MS, lengthMs));
+	const lengthMs = Math.min(range.toMs - range.fromMs, last - first, VIEW_LIMITS.maxWindowMs);
+	const windowMs = Math.round(Math.max(VIEW_LIMITS.minWindowMs, lengthMs));
 	const toMs = (range.fromMs + range.toMs + windowMs) / 2;
 	return { toMs: Math.max(first + windowMs, Math.min(last, toMs)), windowMs };
 }

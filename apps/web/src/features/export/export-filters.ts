@@ -1,4 +1,4 @@
-import type { SignalId } from "../../charts/compare/compare-query.ts";
+import type { SignalId } from "@sensocto/protocol";
 
 /** A signal, and the expression that a plot applies to it. */
 export interface FilteredSignal extends SignalId {

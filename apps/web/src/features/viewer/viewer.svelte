@@ -1,10 +1,9 @@
 <script lang="ts">
+import { isViewWindow, signalKey } from "@sensocto/protocol";
 import { type Snippet, untrack } from "svelte";
 import { innerHeight, innerWidth } from "svelte/reactivity/window";
-import { signalKey } from "../../charts/compare/compare-query.ts";
 import { isRecording } from "../../charts/trend/data/is-recording.ts";
 import { VALUE_AXIS_PX } from "../../charts/trend/plot-canvas.ts";
-import { isTrendWindow } from "../../charts/trend/trend-window.ts";
 import { changes } from "../../stores/changes.svelte.ts";
 import { readClockQuery } from "../../stores/clock/clock-query.ts";
 import { syncClockWithUrl } from "../../stores/clock/clock-url.svelte.ts";
@@ -49,7 +48,7 @@ $effect.pre(() => {
 	};
 });
 syncClockWithUrl({
-	isWindow: isTrendWindow,
+	isWindow: isViewWindow,
 	ownMs: () => (bounds ? bounds.toMs - bounds.fromMs : viewer.suitedMs),
 });
 
@@ -62,7 +61,7 @@ $effect(() => {
 
 function openRecording(): void {
 	if (bounds === undefined) return;
-	const { heldAt, windowMs } = readClockQuery(router.query, isTrendWindow, Number.POSITIVE_INFINITY);
+	const { heldAt, windowMs } = readClockQuery(router.query, isViewWindow, Number.POSITIVE_INFINITY);
 	if (heldAt !== undefined) viewClock.hold(heldAt);
 	else if (windowMs !== undefined) axis.moveTo({ fromMs: bounds.fromMs, toMs: bounds.fromMs + windowMs });
 	else axis.moveTo(bounds);

@@ -1,7 +1,8 @@
+import type { Lane } from "@sensocto/protocol";
 import { roundStep } from "../../../charts/chart-scale.ts";
 import { likenessOf } from "../filter/filter-targets.ts";
 import type { ShownView } from "../view/shown-view.svelte.ts";
-import { type Lane, withSpans } from "../view/view.ts";
+import { withSpans } from "../view/view.ts";
 
 /** Changes the value axes of lanes, starting from the scales with which they are drawn. */
 export class LaneScales {

@@ -1,5 +1,6 @@
 <script lang="ts">
 import Ellipsis from "@lucide/svelte/icons/ellipsis";
+import type { Lane } from "@sensocto/protocol";
 import { type Snippet, untrack } from "svelte";
 import { SvelteSet } from "svelte/reactivity";
 import { payloadNumber } from "../../../charts/readout/tile-facts.ts";
@@ -12,7 +13,7 @@ import EventRow from "../events/event-row.svelte";
 import { eventAt } from "../events/event-search.ts";
 import FilterTag from "../filter/filter-tag.svelte";
 import LaneMenu from "../menu/lane-menu.svelte";
-import { type Lane, withFilter } from "../view/view.ts";
+import { withFilter } from "../view/view.ts";
 import { hasFigure, type ViewerSignal } from "../view/viewer-signals.ts";
 import type { ViewerState } from "../viewer-state.svelte.ts";
 import { groupKey, lanePlots, type SignalGroup } from "./lane-plots.ts";

@@ -1,5 +1,6 @@
 <script lang="ts">
 import "uplot/dist/uPlot.min.css";
+import type { Lane } from "@sensocto/protocol";
 import { untrack } from "svelte";
 import { settledRange, type ValueRange, withLimits } from "../../../charts/trend/data/settled-range.ts";
 import { type PanelData, panelData } from "../../../charts/trend/panel-data.ts";
@@ -12,7 +13,6 @@ import {
 	extentInView,
 	logarithmsOf,
 } from "../../../charts/trend/value-scale.ts";
-import type { Lane } from "../view/view.ts";
 import type { ViewerState } from "../viewer-state.svelte.ts";
 import { groupKey, type LaneLine, type LanePlot, readingDecimals, usualDecimals } from "./lane-plots.ts";
 

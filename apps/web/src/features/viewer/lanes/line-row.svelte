@@ -1,11 +1,11 @@
 <script lang="ts">
+import type { Lane } from "@sensocto/protocol";
 import type { Snippet } from "svelte";
 import { stepSample } from "../../../charts/trend/nearest-sample.ts";
 import { decimalsInView, readingText } from "../../../charts/trend/value-scale.ts";
 import { toShown } from "../../../text/shown-unit.ts";
 import { word } from "../../../text/word.ts";
 import OnDemand from "../../../ui/on-demand.svelte";
-import type { Lane } from "../view/view.ts";
 import type { ViewerState } from "../viewer-state.svelte.ts";
 import { groupKey, type LaneLine, type LanePlot, readingDecimals } from "./lane-plots.ts";
 import LaneRow from "./lane-row.svelte";

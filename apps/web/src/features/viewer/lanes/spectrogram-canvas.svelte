@@ -1,5 +1,5 @@
 <script lang="ts">
-import { SPECTRUM_LIMITS } from "@sensocto/protocol";
+import { type Lane, SPECTRUM_LIMITS } from "@sensocto/protocol";
 import type { RangeSpectrogram } from "@sensocto/protocol/schemas";
 import { untrack } from "svelte";
 import { ApiError } from "../../../api/api-error.ts";
@@ -11,7 +11,6 @@ import { session } from "../../../stores/session.svelte.ts";
 import { roundedText } from "../../../text/number-text.ts";
 import { measureQuery } from "../measure/measured.ts";
 import { spectrumProblem } from "../measure/spectrum-problem.ts";
-import type { Lane } from "../view/view.ts";
 import type { ViewerState } from "../viewer-state.svelte.ts";
 import type { LaneLine } from "./lane-plots.ts";
 import { RAMP, spectrogramImage } from "./spectrogram-image.ts";

@@ -1,10 +1,11 @@
 <script lang="ts">
 import Plus from "@lucide/svelte/icons/plus";
-import { MAX_SIGNALS, type SignalId, signalKey } from "../../../charts/compare/compare-query.ts";
+import { type SignalId, signalKey, VIEW_LIMITS } from "@sensocto/protocol";
+import { MAX_SIGNALS } from "../../../charts/compare/compare-query.ts";
 import { directory } from "../../../stores/directory.svelte.ts";
 import DialogButton from "../../../ui/dialog-button.svelte";
 import type { ShownView } from "../view/shown-view.svelte.ts";
-import { MAX_VIEW_SIGNALS, withSignals } from "../view/view.ts";
+import { withSignals } from "../view/view.ts";
 import { signalChoices } from "./signal-choice.ts";
 
 let { view, isOpen = $bindable() }: { view: ShownView; isOpen: boolean } = $props();
@@ -15,7 +16,7 @@ const MAX_SHOWN = 60;
 let search = $state("");
 
 const types = $derived(new Set([...view.signals.values()].map(({ attribute }) => attribute.attribute_type)));
-const free = $derived(MAX_VIEW_SIGNALS - view.ids.length);
+const free = $derived(VIEW_LIMITS.signals - view.ids.length);
 /** The signals that are not shown. The hidden ones of the page's own sensor come first. */
 const others = $derived(
 	signalChoices([...new Set([...view.sensors, ...directory.sensors])], search, types)
@@ -43,7 +44,7 @@ const onadd = (signals: readonly SignalId[]): void =>
 			data-testid="signal-search"
 		>
 		{#if free <= 0}
-			<p role="status">You can compare up to {MAX_VIEW_SIGNALS} signals. Remove one to add another.</p>
+			<p role="status">You can compare up to {VIEW_LIMITS.signals} signals. Remove one to add another.</p>
 		{:else}
 			{#if alike.length > 1}
 				<button type="button" class="btn" data-testid="add-alike" onclick={() => onadd(alike)}>

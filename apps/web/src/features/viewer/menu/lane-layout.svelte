@@ -1,10 +1,11 @@
 <script lang="ts">
+import type { Lane } from "@sensocto/protocol";
 import { MAX_SIGNALS } from "../../../charts/compare/compare-query.ts";
 import { asTyped, fromTyped } from "../../../text/shown-unit.ts";
 import { word } from "../../../text/word.ts";
 import Problem from "../../../ui/problem.svelte";
 import { type LanePlot, MAX_UNITS, unitsOf } from "../lanes/lane-plots.ts";
-import { changed, type Lane, moved, overlaid, separated, without } from "../view/view.ts";
+import { changed, moved, overlaid, separated, without } from "../view/view.ts";
 import { kindsOf, type ViewerSignal } from "../view/viewer-signals.ts";
 import type { ViewerState } from "../viewer-state.svelte.ts";
 

@@ -1,11 +1,10 @@
 <script lang="ts">
 import ChevronDown from "@lucide/svelte/icons/chevron-down";
 import ChevronUp from "@lucide/svelte/icons/chevron-up";
+import { type Lane, laneOf, signalKey, VIEW_LIMITS } from "@sensocto/protocol";
 import { tick, untrack } from "svelte";
-import { signalKey } from "../../../charts/compare/compare-query.ts";
 import { type PanelGroup, panelGroups } from "../../../charts/trend/panel-groups.ts";
 import type { ShownView } from "../view/shown-view.svelte.ts";
-import { type Lane, laneOf, MAX_VIEW_SIGNALS } from "../view/view.ts";
 import { viewerSignals } from "../view/viewer-signals.ts";
 
 /** Shows, hides and orders all lanes of the view's sensors, and applies that as one change. */
@@ -25,7 +24,7 @@ let dragged: Row | undefined;
 
 const found = $derived(rows.filter(({ name }) => name.toLowerCase().includes(search.trim().toLowerCase())));
 const shown = $derived(rows.filter(({ isShown }) => isShown));
-const isTooMany = $derived(shown.flatMap(({ lane }) => lane.signals).length > MAX_VIEW_SIGNALS);
+const isTooMany = $derived(shown.flatMap(({ lane }) => lane.signals).length > VIEW_LIMITS.signals);
 
 function rowsOfView(): Row[] {
 	const ids = view.sensors.flatMap(({ attributes, sensor_id }) =>
@@ -143,7 +142,7 @@ function apply(): void {
 	{/each}
 </ul>
 {#if isTooMany}
-	<p role="status">A view can have up to {MAX_VIEW_SIGNALS} signals.</p>
+	<p role="status">A view can have up to {VIEW_LIMITS.signals} signals.</p>
 {/if}
 <div class="modal-action mt-0">
 	<button type="button" class="btn" onclick={close}>Cancel</button>

@@ -1,5 +1,5 @@
 <script lang="ts">
-import { hasPulseBeats } from "@sensocto/protocol";
+import { hasPulseBeats, type Lane } from "@sensocto/protocol";
 import { type Snippet, untrack } from "svelte";
 import { Attempt } from "../../../api/attempt.svelte.ts";
 import { compareHref } from "../../../charts/compare/compare-query.ts";
@@ -14,7 +14,6 @@ import HrvDialog from "../../analysis/hrv-dialog.svelte";
 import FilterNote from "../filter/filter-note.svelte";
 import { filteredUnit } from "../filter/filtered-unit.ts";
 import type { LanePlot } from "../lanes/lane-plots.ts";
-import type { Lane } from "../view/view.ts";
 import { isFilterable, type ViewerSignal } from "../view/viewer-signals.ts";
 import type { ViewerState } from "../viewer-state.svelte.ts";
 import LaneLayout from "./lane-layout.svelte";

@@ -1,5 +1,4 @@
-import type { SensorSummary } from "@sensocto/protocol";
-import { type SignalId, signalKey } from "../../../charts/compare/compare-query.ts";
+import { type SensorSummary, type SignalId, signalKey } from "@sensocto/protocol";
 import { sentenceCase } from "../../../text/readable-name.ts";
 import { signalLabels } from "../view/viewer-signals.ts";
 

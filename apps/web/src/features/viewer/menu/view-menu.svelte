@@ -1,9 +1,10 @@
 <script lang="ts">
+import { AUTOMATIC_SCALE, type Lane } from "@sensocto/protocol";
 import { Attempt } from "../../../api/attempt.svelte.ts";
 import Problem from "../../../ui/problem.svelte";
 import CleanEeg from "../filter/clean-eeg.svelte";
 import { savePicture } from "../picture.ts";
-import { AUTOMATIC_SCALE, grouped, type Lane, withFilter } from "../view/view.ts";
+import { grouped, withFilter } from "../view/view.ts";
 import type { ViewerState } from "../viewer-state.svelte.ts";
 import LaneList from "./lane-list.svelte";
 

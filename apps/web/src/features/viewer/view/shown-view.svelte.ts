@@ -1,10 +1,19 @@
-import { isDescription, type SensorSummary } from "@sensocto/protocol";
-import { readSignals, type SignalId, signalKey } from "../../../charts/compare/compare-query.ts";
+import {
+	filterSignals,
+	isDescription,
+	type Lane,
+	laneOf,
+	readLanes,
+	type SensorSummary,
+	type SignalId,
+	signalKey,
+	writeLanes,
+} from "@sensocto/protocol";
+import { readSignals } from "../../../charts/compare/compare-query.ts";
 import { NamedSensors } from "../../../stores/named-sensors.svelte.ts";
 import { router } from "../../../stores/navigation/router.svelte.ts";
 import { viewColors } from "../../../tiles/view-colors.ts";
-import { readLanes, writeLanes } from "./lanes-query.ts";
-import { filtered, grouped, type Lane, laneOf } from "./view.ts";
+import { grouped } from "./view.ts";
 import { orderedAttributes, type ViewerSignal, viewerSignals } from "./viewer-signals.ts";
 
 /** The view in the URL, with the signals that it names. Must be created during component initialisation. */
@@ -18,7 +27,11 @@ export class ShownView {
 	readonly #signalsParam = $derived(router.query.get("signals"));
 	readonly #isByUnit = $derived(router.query.get("axis") === "one");
 	readonly #named: readonly Lane[] = $derived.by(() => {
-		const lanes = readLanes(this.#lanesParam, this.ownId);
+		const seen = new Set<string>();
+		const lanes = filterSignals(
+			readLanes(this.#lanesParam, this.ownId),
+			(key) => !seen.has(key) && !!seen.add(key),
+		);
 		if (lanes.length > 0 || this.ownId !== undefined) return lanes;
 		return readSignals(this.#signalsParam).map((id) => laneOf(signalKey(id)));
 	});
@@ -55,7 +68,7 @@ export class ShownView {
 
 	/** The lanes of the available signals. Only lines can share a lane. */
 	readonly lanes: readonly Lane[] = $derived(
-		filtered(this.#arranged, (key) => this.signals.has(key)).flatMap((lane) => {
+		filterSignals(this.#arranged, (key) => this.signals.has(key)).flatMap((lane) => {
 			const hasOnlyLines = lane.signals.every((key) => this.signals.get(key)?.groups.length !== 0);
 			return hasOnlyLines ? lane : lane.signals.map((key) => ({ ...lane, signals: [key] }));
 		}),

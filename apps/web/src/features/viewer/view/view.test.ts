@@ -1,13 +1,8 @@
-import * as fc from "fast-check";
+import { type Lane, readLanes, writeLanes } from "@sensocto/protocol";
 import { expect, it } from "vitest";
-import { signalKey } from "../../../charts/compare/compare-query.ts";
-import { readLanes, writeLanes } from "./lanes-query.ts";
 import {
 	changed,
 	grouped,
-	LANE_KINDS,
-	type Lane,
-	MAX_VIEW_SIGNALS,
 	moved,
 	overlaid,
 	separated,
@@ -50,37 +45,6 @@ it.each([
 	expect(writeLanes(change(readLanes("a|b;min=0,c,d", "s")), "s")).toBe(expected);
 });
 
-it("reads the lanes that it writes, whatever characters the IDs have", async () => {
-	const id = fc.string({ unit: fc.constantFrom(..."a/|,;%=+ é"), minLength: 1, maxLength: 3 });
-	const keys = fc.uniqueArray(fc.record({ sensorId: id, attributeId: id }).map(signalKey));
-	const limit = fc.option(fc.double({ noNaN: true, noDefaultInfinity: true }).map((value) => value + 0));
-	await fc.assert(
-		fc.property(
-			keys,
-			id,
-			fc.record({
-				isTall: fc.boolean(),
-				low: limit,
-				high: limit,
-				highHz: limit,
-				span: fc.option(fc.double({ min: 1e-9, max: 1e9, noNaN: true })),
-				isLog: fc.boolean(),
-				kind: fc.option(fc.constantFrom(...LANE_KINDS)),
-				hidden: fc.array(fc.nat(99)),
-			}),
-			fc.array(fc.option(fc.oneof(id, fc.constantFrom("mean(x, 1s)", "%2C")))),
-			(all, own, options, filters) => {
-				const lanes = grouped(withSignals([], all), (key) => String(key.length % 3)).map((lane, index) => ({
-					...lane,
-					...options,
-					filter: filters[index] ?? null,
-				}));
-				expect(readLanes(writeLanes(lanes, own), own)).toEqual(lanes);
-			},
-		),
-	);
-});
-
 it.each<[string, (lanes: readonly Lane[]) => Lane[]]>([
 	["a filter", (lanes) => withFilter(withFilter(lanes, ["s/a"], "x"), ["s/a"], "-x")],
 	["a kind", (lanes) => changed(changed(lanes, "s/a", { kind: "spectrogram" }), "s/a", { kind: null })],
@@ -96,13 +60,4 @@ it.each<[string, (lanes: readonly Lane[]) => Lane[]]>([
 ])("keeps the other settings when %s is set and taken back", (_, change) => {
 	const text = "a;tall;min=1;max=2;log;hide=1;filter=-x,b;max=40;spectrogram;filter";
 	expect(writeLanes(change(readLanes(text, "s")), "s")).toBe(text);
-});
-
-it("opens what it can of a damaged URL", () => {
-	expect(writeLanes(readLanes("s/a;min=x;max=Infinity;big,,%E0/b|s/c|s/a,x/y/z,bare,s/d;ta"))).toBe(
-		"s/a,s/c,s/d",
-	);
-	expect(readLanes(Array.from({ length: 999 }, (_, index) => index).join(), "s")).toHaveLength(
-		MAX_VIEW_SIGNALS,
-	);
 });

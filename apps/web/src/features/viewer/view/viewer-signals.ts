@@ -1,5 +1,11 @@
-import type { AttributeSummary, AttributeType, SensorSummary } from "@sensocto/protocol";
-import { type SignalId, signalKey } from "../../../charts/compare/compare-query.ts";
+import {
+	type AttributeSummary,
+	type AttributeType,
+	type Lane,
+	type SensorSummary,
+	type SignalId,
+	signalKey,
+} from "@sensocto/protocol";
 import { attributeLabel, catalogued, primaryAttribute } from "../../../charts/readout/primary-attribute.ts";
 import { componentToken, seriesStyle } from "../../../charts/series-color.ts";
 import { hasLabels } from "../../../charts/trend/data/signal-event.ts";
@@ -8,7 +14,6 @@ import { type PanelGroup, panelGroups } from "../../../charts/trend/panel-groups
 import { distinctNames } from "../../../stores/shown-names.ts";
 import { readableName, sentenceCase } from "../../../text/readable-name.ts";
 import { filteredUnit } from "../filter/filtered-unit.ts";
-import type { Lane } from "./view.ts";
 
 /** A signal of a view that exists, and that the user may see. */
 export interface ViewerSignal extends SignalId {
@@ -41,7 +46,7 @@ export const isFilterable = ({ groups, type }: Pick<ViewerSignal, "groups" | "ty
 export function kindsOf({
 	attribute,
 	type,
-}: Pick<ViewerSignal, "attribute" | "type">): NonNullable<Lane["kind"]>[] {
+}: Pick<ViewerSignal, "attribute" | "type">): ("spectrogram" | "events" | "states")[] {
 	if (hasLabels(attribute) || hasFigure(type)) return [];
 	return type.fields.length === 1 ? ["spectrogram", "events", "states"] : ["spectrogram"];
 }
