@@ -96,6 +96,8 @@ const STATUSES: Readonly<Record<ErrorCode, number>> = {
 	too_many_thresholds: 409,
 	formula_not_found: 404,
 	too_many_formulas: 409,
+	view_not_found: 404,
+	too_many_views: 409,
 	replay_not_found: 404,
 	nothing_to_replay: 422,
 	too_many_replays: 429,

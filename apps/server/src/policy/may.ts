@@ -62,7 +62,7 @@ export type Action = "see" | "see past" | "feed" | "change" | "command" | RoomAc
  * 2. A person sees their own resources, public resources, and sensors shared in their rooms, and can change their own
  *    resources. The first person to send data to a new sensor becomes its owner. A replay is visible only to callers
  *    who can also see the original sensor.
- * 3. A formula's sensor can only be read, and of all people only by its author.
+ * 3. A formula's sensor can only be read, and of all people only by its author. Only its owner uses a saved view.
  * 4. Commands are the exception to full access; see {@link mayCommand}.
  * 5. Routes and channels must respond to a resource that the caller may not see as if it did not exist.
  */
@@ -76,6 +76,7 @@ export function may(who: Identity, action: Action, resource: Resource): boolean 
 		return false;
 	if (resource.kind === "sensor" && resource.formulaOf !== undefined)
 		return isRead && readsFormula(who, resource);
+	if (resource.kind === "saved view") return actorOf(who)?.id === resource.owner;
 	if (resource.kind === "session" && resource.isRoomDeleted)
 		return action === "see" && resource.sensors.some((sensor) => isOwnData(who, sensor));
 	const reader = readerOf(who);
@@ -359,6 +360,7 @@ function mayPerson(person: Person, action: Action, resource: Resource): boolean 
 		case "view":
 		case "platform":
 			return action === "see";
+		case "saved view":
 		case "operations":
 			return false;
 	}

@@ -87,6 +87,12 @@ export interface ProfileResource {
 	readonly isPublic: boolean;
 }
 
+/** A saved view. Seeing it gives no access to its signals. */
+export interface SavedViewResource {
+	readonly kind: "saved view";
+	readonly owner: string;
+}
+
 /** The resource of a permission check. */
 export type Resource =
 	| SensorResource
@@ -95,6 +101,7 @@ export type Resource =
 	| SessionResource
 	| PlanResource
 	| ProfileResource
+	| SavedViewResource
 	/** A device or client that provides sensors. */
 	| { readonly kind: "connector"; readonly id: string; readonly owner: string | null }
 	/** The unrecognised messages of one owner's devices, and their mappings. Null stands for senders without an account. */

@@ -8,6 +8,7 @@ import { roomRoutesPart } from "./rooms/part.ts";
 import { sensorRoutesPart } from "./sensors/part.ts";
 import type { ServerParts } from "./server-parts.ts";
 import { socketRoutesPart } from "./socket/part.ts";
+import { viewRoutesPart } from "./views/part.ts";
 
 const SUBJECTS = [
 	accountRoutesPart,
@@ -18,6 +19,7 @@ const SUBJECTS = [
 	roomRoutesPart,
 	sensorRoutesPart,
 	socketRoutesPart,
+	viewRoutesPart,
 ];
 
 /** Returns the parts that mount the HTTP routes, one for each subject. */

@@ -28,6 +28,7 @@ import type { sensorLinksPart } from "../domain/sensors/links/part.ts";
 import type { sensorsPart } from "../domain/sensors/part.ts";
 import type { statisticsPart } from "../domain/statistics/part.ts";
 import type { thresholdsPart } from "../domain/thresholds/part.ts";
+import type { viewsPart } from "../domain/views/part.ts";
 import type { clusterPart } from "../infrastructure/cluster/part.ts";
 import type { databasePart } from "../infrastructure/database/part.ts";
 import type { mailPart } from "../infrastructure/mail/part.ts";
@@ -109,5 +110,6 @@ export interface ServerParts {
 	readonly statistics: ReturnType<typeof statisticsPart>;
 	readonly telemetry: ReturnType<typeof telemetryPart>;
 	readonly thresholds: ReturnType<typeof thresholdsPart>;
+	readonly views: ReturnType<typeof viewsPart>;
 	readonly tree: () => TreeNode;
 }

@@ -171,6 +171,11 @@ async function sensorStory(ask: Ask, ann: { token: string }): Promise<void> {
 	await ask("PATCH", `/api/formulas/${formula.id}`, { body: { name: "Twice" } });
 	await ask("GET", "/api/formulas");
 	for (const method of ["GET", "DELETE"]) await ask(method, `/api/formulas/${formula.id}`);
+	const saved = { name: "Level", window_ms: 60_000, lanes: [{ sensor_id: "tank", attribute_id: "level" }] };
+	const { view } = await ask("POST", "/api/views", { body: saved });
+	await ask("PUT", `/api/views/${view.id}`, { body: { ...saved, name: "Tank" } });
+	await ask("GET", "/api/views");
+	for (const method of ["GET", "DELETE"]) await ask(method, `/api/views/${view.id}`);
 	const bound = { sensor_id: "gift", attribute_id: "temp", above: 30 };
 	const { threshold } = await ask("POST", "/api/me/thresholds", { body: bound });
 	await ask("PATCH", `/api/me/thresholds/${threshold.id}`, { body: { muted_for_min: 60 } });

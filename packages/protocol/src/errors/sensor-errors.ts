@@ -69,6 +69,18 @@ export const SENSOR_ERRORS = defineErrors({
 		received: "The limit is {limit} {of}.",
 		advice: "Delete a formula that you no longer need, then try again.",
 	},
+	view_not_found: {
+		status: 404,
+		expected: "You have no saved view with this id.",
+		received: "The id was {id}.",
+		advice: "GET /api/views lists them.",
+	},
+	too_many_views: {
+		status: 409,
+		expected: "You have too many saved views.",
+		received: "The limit is {limit}.",
+		advice: "Delete a view that you no longer need, then try again.",
+	},
 	mapping_not_found: {
 		status: 404,
 		expected: "You have no mapping with this id.",

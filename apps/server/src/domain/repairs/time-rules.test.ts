@@ -56,6 +56,8 @@ const SERVER_TIMES: Record<string, string> = {
 	two_factors: "locked_until",
 	users: "ban_expires",
 	verifications: "expires_at",
+	// A fixed range spans several sensors, so it stays when the samples of one are shifted.
+	views: "definition",
 };
 
 /** Columns with durations, or with times relative to a column that has a rule. */

@@ -138,6 +138,7 @@ import { restoreJournalMigration } from "./migrations/0821-restore-journal.ts";
 import { clockPeriodsMigration } from "./migrations/0830-clock-periods.ts";
 import { dewPointsMigration } from "./migrations/0860-dew-points.ts";
 import { splitDeletionsMigration } from "./migrations/0880-split-deletions.ts";
+import { viewsMigration } from "./migrations/0900-views.ts";
 
 /** Migrations by name. */
 export type Migrations = Readonly<
@@ -291,4 +292,5 @@ export const MIGRATIONS: Migrations = {
 	"0830-clock-periods": { ...clockPeriodsMigration, isCompatible: true },
 	"0860-dew-points": { ...dewPointsMigration, isCompatible: true },
 	"0880-split-deletions": { ...splitDeletionsMigration, isCompatible: true },
+	"0900-views": { ...viewsMigration, isCompatible: true },
 };

@@ -10,7 +10,7 @@ const query = z.object({
 });
 
 const found = z.looseObject({
-	kind: z.string().describe("`sensor`, `room` or `person`."),
+	kind: z.string().describe("`sensor`, `room`, `person` or `view`."),
 	id: z.string(),
 	title: z.string(),
 	path: z.string().describe("URL path of the result's page."),
@@ -23,7 +23,7 @@ export async function searchRoutes(app: TypedApp, index: Ref<SearchIndex>): Prom
 		{
 			config: { permission: "platform:see", audit: { exempt: "no past samples" } },
 			schema: {
-				summary: "Search sensors, signals, rooms and people",
+				summary: "Search sensors, signals, rooms, people and saved views",
 				tags: ["sensors"],
 				querystring: query,
 				response: {

@@ -55,6 +55,7 @@ const DELETED_WITH_ROW: Record<string, string> = {
 	user_preferences: "ui_state last_path",
 	users: "name former_names email image ban_reason time_zone guest_ids",
 	verifications: "id identifier",
+	views: "name",
 };
 
 /** Columns whose content comes from a room document, and which `Erasure` clears through that document. */

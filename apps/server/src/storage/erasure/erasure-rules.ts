@@ -61,6 +61,17 @@ export const ERASURE_RULES = {
 					then input || '{"sensorId": "", "attributeId": "", "field": null, "unit": null}' else input end order by n)
 				from jsonb_array_elements(inputs) with ordinality as each (input, n))
 			where jsonb_path_query_array(inputs, '$[*].sensorId') ?| $1`,
+		// A later sensor with the same id must not appear in a view. The first overlay takes the place of a purged signal.
+		"views.definition": `update views set definition = jsonb_set(definition, '{lanes}', (
+				select coalesce(jsonb_agg(jsonb_strip_nulls(
+					lane - case when lane ->> 'sensor_id' = any($1) then '{title,min,max,span,hidden}' else '{}' end::text[]
+						|| (kept -> 0) || jsonb_build_object('overlays', nullif(kept - 0, '[]'))) order by n), '[]')
+				from jsonb_array_elements(definition -> 'lanes') with ordinality as lanes (lane, n), lateral (
+					select jsonb_agg(jsonb_build_object('sensor_id', id -> 'sensor_id', 'attribute_id', id -> 'attribute_id') order by m) kept
+					from jsonb_array_elements(jsonb_build_array(lane) || coalesce(lane -> 'overlays', '[]')) with ordinality as ids (id, m)
+					where id ->> 'sensor_id' <> all($1)) signals
+				where kept is not null))
+			where jsonb_path_query_array(definition, '$.**.sensor_id') ?| $1`,
 		"room_sensors.sensor_id": DELETE,
 		"sensor_grants.sensor_id": DELETE,
 		"practice_plans.sensor_id": DELETE,

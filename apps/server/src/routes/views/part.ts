@@ -1,0 +1,12 @@
+import type { Base, Part } from "../../part.ts";
+import type { ServerParts } from "../server-parts.ts";
+import { viewRoutes } from "./view-routes.ts";
+
+/** Mounts the routes for saved views. */
+export function viewRoutesPart({ parts }: Base, { accounts, views }: ServerParts): Part {
+	return parts.make({
+		routes: (app) => {
+			viewRoutes(app, { me: accounts.me, views });
+		},
+	});
+}
