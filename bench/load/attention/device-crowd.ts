@@ -109,7 +109,9 @@ export class DeviceCrowd {
 			provenance: "simulated",
 		});
 		this.#streams.push(stream);
-		for (const [attributeId, { attribute_type = attributeId, sampling_rate }] of Object.entries(attributes)) {
+		for (const [attributeId, { attribute_type = attributeId, sampling_rate = 1 }] of Object.entries(
+			attributes,
+		)) {
 			const value =
 				attribute_type === "ecg"
 					? player(ecg, sensor)

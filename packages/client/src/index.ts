@@ -1,7 +1,8 @@
-export { type RoomAudience, SensoctoError } from "@sensocto/protocol";
+export { type CommandValue, type Control, type RoomAudience, SensoctoError } from "@sensocto/protocol";
 export { Channel, type ChannelState } from "./channel.ts";
 export { type ClientClock, systemClock } from "./client-clock.ts";
 export { CLIENT_LIMITS } from "./client-limits.ts";
+export type { CommandHandler } from "./commands.ts";
 export type { WebSocketConstructor, WebSocketLike } from "./connection.ts";
 export type { DurableState, DurableStorage } from "./durable/durable-state.ts";
 export { type DurableOptions, DurableStream } from "./durable/durable-stream.ts";

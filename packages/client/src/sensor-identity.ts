@@ -1,4 +1,4 @@
-import type { RoomAudience } from "@sensocto/protocol";
+import type { Control, RoomAudience } from "@sensocto/protocol";
 
 /** An attribute that a sensor declares. */
 export interface AttributeDescription {
@@ -6,12 +6,14 @@ export interface AttributeDescription {
 	attribute_type?: string;
 	/** Like `attribute_type`, for a device that does not know the unit of its numbers. */
 	suggested_type?: string;
-	/** Samples per second. */
-	sampling_rate: number;
+	/** Samples per second. Omit it for a signal without a regular rate. */
+	sampling_rate?: number;
 	unit?: string;
 	display_name?: string;
 	/** Set when the device computes it from other measurements. */
 	provenance?: "derived";
+	/** Makes the signal a control, which accepts commands; see `DurableStream.onCommand`. */
+	control?: Control;
 }
 
 /** The description that a sensor sends when it joins. */
@@ -60,7 +62,7 @@ export function sensorJoinParams(identity: SensorIdentity): Record<string, unkno
 		sensor_name: identity.sensorName,
 		sensor_type: identity.sensorType,
 		attributes: Object.fromEntries(entries.map(([id, about]) => [id, { attribute_id: id, ...about }])),
-		sampling_rate: Math.max(1, ...entries.map(([, about]) => about.sampling_rate)),
+		sampling_rate: Math.max(1, ...entries.map(([, about]) => about.sampling_rate ?? 0)),
 		batch_size: 5,
 		bearer_token: identity.bearerToken ?? "",
 		provenance: identity.provenance,

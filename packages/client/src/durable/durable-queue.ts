@@ -145,8 +145,9 @@ export class DurableQueue {
 		this.#trim();
 	}
 
-	add(measurement: Measurement): void {
-		this.#backlog.add(measurement);
+	/** @param isUrgent whether the sample bypasses a pause, like an event. */
+	add(measurement: Measurement, isUrgent: boolean): void {
+		this.#backlog.add(measurement, isUrgent);
 		this.#trim();
 		this.#keeper.markDirty();
 	}

@@ -3,6 +3,7 @@ import { BatchPacing } from "../batch-pacing.ts";
 import type { Channel } from "../channel.ts";
 import { disconnected } from "../client-errors.ts";
 import { CLIENT_LIMITS } from "../client-limits.ts";
+import { type CommandHandler, Commands } from "../commands.ts";
 import { createMeasurement } from "../create-measurement.ts";
 import { DropReporter } from "../drop-reporter.ts";
 import { Listeners } from "../listeners.ts";
@@ -63,6 +64,7 @@ export class DurableStream {
 	readonly #queue: DurableQueue;
 	protected readonly drops: DropReporter;
 	readonly #pacing: BatchPacing;
+	readonly #commands: Commands;
 	readonly #configs: Listeners<[config: BackpressureConfig]>;
 	readonly #lost: Listeners<[lost: readonly LostSamples[]]>;
 	readonly #problems: Listeners<[error: SensoctoError]>;
@@ -94,6 +96,7 @@ export class DurableStream {
 		const params = () => ({ ...sensorJoinParams(identity), ...this.#queue.joinParams });
 		this.#channel = socket.channel(`sensocto:sensor:${identity.sensorId}`, params);
 		this.drops = new DropReporter(this.#channel, socket.clock);
+		this.#commands = new Commands(this.#channel, socket.clock, identity);
 		this.#queue = new DurableQueue(options.session ?? randomSession(), {
 			socket,
 			channel: this.#channel,
@@ -119,7 +122,7 @@ export class DurableStream {
 		return this.#pacing.config;
 	}
 
-	/** The underlying channel. Use it to observe the state, `device_command` events and rejected joins. */
+	/** The underlying channel. Use it to observe the state and rejected joins. */
 	get channel(): Channel {
 		return this.#channel;
 	}
@@ -192,9 +195,10 @@ export class DurableStream {
 	record(attributeId: string, payload: unknown, timestampMs: number | Date, event?: string): void {
 		const measurement = createMeasurement(attributeId, payload, timestampMs, event);
 		if (measurement instanceof SensoctoError) throw measurement;
-		this.#queue.add(measurement);
+		const isReport = this.#commands.recorded(measurement.attribute_id, payload);
+		this.#queue.add(measurement, isReport);
 		if (this.#phase === "closed") return;
-		this.#pacing.recorded(attributeId, this.#pacing.isEvent(attributeId, event));
+		this.#pacing.recorded(attributeId, isReport || this.#pacing.isEvent(attributeId, event));
 	}
 
 	/** Sends the samples recorded so far without waiting for the batch window. */
@@ -218,6 +222,21 @@ export class DurableStream {
 	/** Returns the state that a `storage` would save now, and the number of drops that the server does not know about. */
 	snapshot(): { state: DurableState; dropped: number } {
 		return { state: this.#queue.snapshot(), dropped: this.drops.count };
+	}
+
+	/**
+	 * Sets the handler for the commands of a control, or with `*` for those of all others. Call it before `open`. To
+	 * confirm a command, `record` the new state, which is then sent immediately. To refuse it, throw an error.
+	 *
+	 * @returns a function that removes the handler.
+	 * @example
+	 * stream.onCommand("lamp", (isOn) => {
+	 *   pin.write(isOn);
+	 *   stream.record("lamp", isOn, Date.now());
+	 * });
+	 */
+	onCommand(attributeId: string, handler: CommandHandler): () => void {
+		return this.#commands.handle(attributeId, handler);
 	}
 
 	/** Calls `callback` with each new config. Returns an unsubscribe function. */

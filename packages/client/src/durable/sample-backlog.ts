@@ -41,7 +41,8 @@ export class SampleBacklog {
 		return this.#bytes;
 	}
 
-	add(measurement: Measurement): void {
+	/** @param isUrgent whether {@link take} treats the sample as an event. */
+	add(measurement: Measurement, isUrgent = false): void {
 		const id = measurement.attribute_id;
 		let queue = this.#queues.get(id);
 		if (!queue) {
@@ -50,7 +51,7 @@ export class SampleBacklog {
 		}
 		const sample = { measurement, order: this.#order++, bytes: measurementBytes(measurement) };
 		queue.samples.push(sample);
-		if (measurement.event !== undefined) queue.lastEvent = sample.order;
+		if (isUrgent || measurement.event !== undefined) queue.lastEvent = sample.order;
 		this.#size += 1;
 		this.#bytes += sample.bytes;
 	}
