@@ -2,8 +2,8 @@ version: 1
 seed: 2024
 title: Demo
 description: >-
-  A recorded ECG at 360 Hz, five people who breathe together, a walk and a recorded walk on the map, and a weather
-  station. One device runs low on battery.
+  A recorded ECG at 360 Hz, five people who breathe together, a walk and a recorded walk on the map, a weather
+  station, and a greenhouse that you can control. One device runs low on battery.
 groups:
   - { id: circle, rate: 7, coupling: 13 }
 defaults:
@@ -100,6 +100,16 @@ connectors:
             params: { mean: 62, spread: 0, sd: 4, diurnal: -9 }
           - type: pressure
             rate: 0.1
+      - id: demo-greenhouse
+        name: Greenhouse
+        type: greenhouse
+        attributes:
+          - { type: temperature, generator: greenhouse_temperature }
+          - { type: humidity, generator: greenhouse_humidity }
+          - { id: fan, type: structured, generator: greenhouse_fan }
+          - { id: vent, type: other_number, unit: "%", generator: greenhouse_vent }
+          - { id: shade, type: structured, generator: greenhouse_shade }
+          - { id: mist, type: structured, generator: greenhouse_mist }
       - id: demo-motion
         name: Phone in the hand
         type: imu

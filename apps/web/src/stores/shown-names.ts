@@ -18,6 +18,7 @@ const BUILT_IN: ReadonlySet<string> = new Set([
 	"Outdoors",
 	"Walker",
 	"Weather station",
+	"Greenhouse",
 	"Recorded lake walk",
 	"MIT-BIH record 208",
 ]);

@@ -1,7 +1,9 @@
+import type { CommandValue, Control } from "@sensocto/protocol";
+
 /**
  * Generates the samples of one attribute.
  *
- * A sample depends only on its index and time. It does not depend on earlier samples, viewers or the delivery rate.
+ * A sample depends only on its index, its time and earlier commands. It does not depend on earlier samples, viewers or the delivery rate.
  */
 export interface Generator {
 	/**
@@ -14,6 +16,10 @@ export interface Generator {
 	sample(index: number, timeS: number, stepS: number): unknown;
 	/** Returns the JSON state to persist across restarts. Omitted if the output depends only on time. */
 	state?(timeS: number): unknown;
+	/** Set if the attribute accepts commands. */
+	readonly control?: Control;
+	/** Carries out a command that the control accepts. */
+	command?(value: CommandValue, timeS: number): void;
 }
 
 /** A payload with an event name, as sent by buttons. */

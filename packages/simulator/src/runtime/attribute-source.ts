@@ -1,3 +1,4 @@
+import { type CommandValue, type Control, readCommandValue } from "@sensocto/protocol";
 import type { Disturbance } from "../events/disturbance.ts";
 import { type Generator, Occurrence } from "../generators/generator.ts";
 import { type SampleClock, simulationTime } from "./sample-clock.ts";
@@ -29,6 +30,21 @@ export class AttributeSource {
 		this.id = options.id;
 		this.#options = options;
 		this.#last = options.clock.lastIndex(options.nowMs);
+	}
+
+	/** Set if the attribute accepts commands. */
+	get control(): Control | undefined {
+		return this.#options.generator.control;
+	}
+
+	/** Carries out a command, and returns the new state. @throws Error if the control does not accept the value. */
+	command(value: CommandValue, nowMs: number): CommandValue {
+		const { generator, signal } = this.#options;
+		// The owner can define a control that is wider than the device's.
+		const accepted = generator.control && readCommandValue(generator.control, value);
+		if (accepted === undefined) throw new Error("The simulated device does not accept this value.");
+		generator.command?.(accepted, signal.at(simulationTime(nowMs)));
+		return accepted;
 	}
 
 	/** Passes every sample that is due by `nowMs` to `take`. */

@@ -25,6 +25,17 @@ const NEEDED: Partial<Record<GeneratorName, object>> = {
 	tap: { per_minute: 60 },
 	eye_worn: {},
 };
+/** The types of the generators that are not named after one. */
+const TYPES: Partial<Record<GeneratorName, string>> = {
+	recording: "ecg",
+	track: "geolocation",
+	greenhouse_temperature: "temperature",
+	greenhouse_humidity: "humidity",
+	greenhouse_fan: "structured",
+	greenhouse_vent: "other_number",
+	greenhouse_shade: "structured",
+	greenhouse_mist: "structured",
+};
 const TRAITS = {
 	heart_rate: 66,
 	heart_rate_spread: 5,
@@ -79,9 +90,8 @@ describe.each(GENERATOR_NAMES)("generator %s", (name) => {
 	});
 
 	it("produces payloads that match its catalogue type and are within plausible bounds", async () => {
-		const known = findAttributeType(name) !== undefined;
-		expect(known || ["recording", "track"].includes(name)).toBe(true);
-		const type = attributeType(name === "recording" ? "ecg" : name === "track" ? "geolocation" : name);
+		expect(findAttributeType(TYPES[name] ?? name)).toBeDefined();
+		const type = attributeType(TYPES[name] ?? name);
 		const generator = await make(name, 8);
 		const made = Array.from({ length: SAMPLES }, (_, i) => sampleAt(generator, name, i));
 		for (const sample of made.filter((one) => one !== undefined)) {

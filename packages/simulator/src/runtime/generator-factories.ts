@@ -5,6 +5,7 @@ import { EYE_VIEWS, EyeGenerator, type EyeView } from "../generators/eye-generat
 import { GasGenerator } from "../generators/gas-generator.ts";
 import type { Generator } from "../generators/generator.ts";
 import { GeolocationGenerator } from "../generators/geolocation-generator.ts";
+import { ClimateGenerator, GreenhouseControlGenerator } from "../generators/greenhouse-generators.ts";
 import { HeartRateGenerator } from "../generators/heart-rate-generator.ts";
 import { HrvGenerator } from "../generators/hrv-generator.ts";
 import { LightGenerator } from "../generators/light-generator.ts";
@@ -20,6 +21,7 @@ import { SoundLevelGenerator } from "../generators/sound-level-generator.ts";
 import { Spo2Generator } from "../generators/spo2-generator.ts";
 import { StepsGenerator } from "../generators/steps-generator.ts";
 import { TapGenerator } from "../generators/tap-generator.ts";
+import type { GreenhouseControl } from "../greenhouse/greenhouse.ts";
 import { RECORDED_WAVEFORMS } from "../recordings/recording-catalogue.ts";
 import type { RecordingStore } from "../recordings/recording-store.ts";
 import type { GeneratorName, GeneratorParams } from "../scenario/generator-params.ts";
@@ -52,6 +54,11 @@ const slow = (params: GeneratorParams<"numeric">, { seed }: GeneratorContext): G
 
 const gas = (params: GeneratorParams<"gas">, { seed }: GeneratorContext): Generator =>
 	new GasGenerator(seed, params);
+
+const greenhouseControl =
+	(name: GreenhouseControl) =>
+	(_: object, { saved, subject }: GeneratorContext): Generator =>
+		new GreenhouseControlGenerator(subject.greenhouse, name, saved);
 
 /**
  * Builds one factory per view. A view is one of several attributes that derive from one model, such as gaze and blinks.
@@ -102,6 +109,13 @@ export const GENERATOR_FACTORIES: { readonly [Name in GeneratorName]: GeneratorF
 	...views(Object.keys(SEA_QUANTITIES) as SeaQuantity[], (quantity, _: object, { subject }) => {
 		return new SeaGenerator(subject.sea, quantity);
 	}),
+	greenhouse_temperature: (_, { seed, subject }) =>
+		new ClimateGenerator(subject.greenhouse, "temperature", seed),
+	greenhouse_humidity: (_, { seed, subject }) => new ClimateGenerator(subject.greenhouse, "humidity", seed),
+	greenhouse_fan: greenhouseControl("fan"),
+	greenhouse_vent: greenhouseControl("vent"),
+	greenhouse_shade: greenhouseControl("shade"),
+	greenhouse_mist: greenhouseControl("mist"),
 	battery: (params, { saved, startS }) => {
 		const fresh = { level: params.start, charging: false, at_s: startS };
 		return new BatteryGenerator(params, readBatteryState(saved) ?? fresh);

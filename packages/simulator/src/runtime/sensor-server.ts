@@ -1,4 +1,5 @@
 import { type SensoctoSocket, type SensorIdentity, SensorStream } from "@sensocto/client";
+import type { CommandValue } from "@sensocto/protocol";
 import type { EventWindow } from "../events/event-window.ts";
 import { isRegular } from "../scenario/generator-params.ts";
 import type { ScenarioConnector, ScenarioSensor } from "../scenario/scenario.ts";
@@ -32,9 +33,13 @@ export class SensorServer {
 	readonly #presence: Toggle;
 	/** Whether the sensor's connector is switched on. */
 	#wanted = false;
+	#isPaused = false;
 
 	constructor({ connector, disconnections, sensor, socket, sources, token }: SensorServerOptions) {
-		this.#stream = new SensorStream(socket, identityOf(connector, sensor, token));
+		this.#stream = new SensorStream(socket, identityOf(connector, sensor, sources, token));
+		for (const source of sources)
+			if (source.control)
+				this.#stream.onCommand(source.id, (value) => this.#command(source, value, socket.clock.now()));
 		this.#sources = sources;
 		this.#disconnections = disconnections;
 		this.#join = new PersistentJoin(socket.clock, () => this.#stream.open());
@@ -70,6 +75,7 @@ export class SensorServer {
 
 	/** Sends the samples that are due. */
 	tick(nowMs: number): void {
+		this.#isPaused = false;
 		if (this.#disconnections.length > 0) this.#evaluate(nowMs);
 		for (const source of this.#sources) {
 			source.due(nowMs, (payload, timestampMs, event) =>
@@ -80,6 +86,7 @@ export class SensorServer {
 
 	/** Skips the samples that are due. */
 	skip(nowMs: number): void {
+		this.#isPaused = true;
 		for (const source of this.#sources) source.skip(nowMs);
 	}
 
@@ -95,13 +102,26 @@ export class SensorServer {
 		return Object.fromEntries(states.filter(([, state]) => state !== undefined));
 	}
 
+	#command(source: AttributeSource, value: CommandValue, nowMs: number): void {
+		if (this.#isPaused) throw new Error("The simulation is paused.");
+		// The samples that are due precede the command.
+		this.tick(nowMs);
+		this.#stream.record(source.id, source.command(value, nowMs), nowMs);
+	}
+
 	#evaluate(nowMs: number): void {
 		const isDisconnected = this.#disconnections.some((window) => window.secondsActive(nowMs) !== undefined);
 		void this.#presence.set(this.#wanted && !isDisconnected);
 	}
 }
 
-function identityOf(connector: ScenarioConnector, sensor: ScenarioSensor, token: string): SensorIdentity {
+function identityOf(
+	connector: ScenarioConnector,
+	sensor: ScenarioSensor,
+	sources: readonly AttributeSource[],
+	token: string,
+): SensorIdentity {
+	const controls = new Map(sources.flatMap(({ control, id }) => (control ? [[id, { control }]] : [])));
 	return {
 		sensorId: sensor.id,
 		sensorName: sensor.name,
@@ -121,6 +141,7 @@ function identityOf(connector: ScenarioConnector, sensor: ScenarioSensor, token:
 					sampling_rate: isRegular(generator.name) ? rateHz : 0,
 					...(unit === undefined ? {} : { unit }),
 					...(displayName === undefined ? {} : { display_name: displayName }),
+					...controls.get(id),
 				},
 			]),
 		),

@@ -23,7 +23,14 @@ export type GeneratorName = keyof typeof GENERATOR_PARAMS;
 export type GeneratorParams<Name extends GeneratorName> = z.infer<(typeof GENERATOR_PARAMS)[Name]>;
 
 /** Event-driven generators. Their rate is the rate at which they poll for events. */
-const IRREGULAR: ReadonlySet<GeneratorName> = new Set(["rr", "button", "tap", "eye_blink", "eye_worn"]);
+const IRREGULAR: ReadonlySet<GeneratorName> = new Set([
+	"rr",
+	"button",
+	"tap",
+	"eye_blink",
+	"eye_worn",
+	"greenhouse_mist",
+]);
 
 /** Returns whether a generator sends samples at a regular rate, as opposed to on events. */
 export function isRegular(name: GeneratorName): boolean {

@@ -1,4 +1,5 @@
 import { Eyes, type GlassesTraits } from "../eyes/eyes.ts";
+import { Greenhouse } from "../greenhouse/greenhouse.ts";
 import type { Activity } from "../motion/activities.ts";
 import { RigidBody } from "../motion/rigid-body.ts";
 import type { Person } from "../physiology/person.ts";
@@ -20,6 +21,7 @@ export class Subject {
 	readonly #options: SubjectOptions;
 	#body: RigidBody | undefined;
 	#eyes: Eyes | undefined;
+	#greenhouse: Greenhouse | undefined;
 	#sea: Sea | undefined;
 
 	constructor(options: SubjectOptions) {
@@ -42,6 +44,12 @@ export class Subject {
 	get eyes(): Eyes {
 		this.#eyes ??= new Eyes(this.#options.seed, this.#options.glasses);
 		return this.#eyes;
+	}
+
+	/** The greenhouse that the sensor measures and controls. */
+	get greenhouse(): Greenhouse {
+		this.#greenhouse ??= new Greenhouse(this.#options.seed);
+		return this.#greenhouse;
 	}
 
 	/** The sea around the sensor. */
