@@ -161,6 +161,17 @@ const simulations = inNewRoom(async ({ admin, maker }, at) => {
 	await admin.delete(own);
 });
 
+const views = inNewRoom(async ({ maker: { caller } }, at) => {
+	const body = { name: "Tank", window_ms: null, lanes: [{ sensor_id: "tank", attribute_id: "level" }] };
+	const { view } = await caller.post("/api/views", body);
+	const path = `/api/views/${view.id}`;
+	await caller.put(`${at}/view`, { view_id: view.id });
+	await caller.put(path, { ...body, name: "Level" });
+	for (const each of ["/api/views", path, `${at}/view`]) await caller.get(each);
+	await caller.delete(`${at}/view`);
+	await caller.delete(path);
+});
+
 /** The stories that change rooms, by name. */
 export const ROOM_STORIES: Readonly<Record<string, Story>> = {
 	roomSettings,
@@ -172,4 +183,5 @@ export const ROOM_STORIES: Readonly<Record<string, Story>> = {
 	files,
 	attachments,
 	simulations,
+	views,
 };

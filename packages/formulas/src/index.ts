@@ -4,6 +4,7 @@ export { Formula } from "./formula.ts";
 export { FormulaError, type Span } from "./formula-error.ts";
 export { cutoffsOf } from "./language/cutoffs.ts";
 export { inputNamesOf } from "./language/input-names.ts";
+export { parse as parseExpression } from "./language/parse.ts";
 export { FORMULA_LIMITS } from "./limits.ts";
 export { type InputSource, readFormula } from "./read-formula.ts";
 export type { Block, Samples, TimeRange } from "./samples.ts";

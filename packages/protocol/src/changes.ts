@@ -2,7 +2,7 @@ import { isEntityId } from "./ids.ts";
 import { isRecord } from "./json.ts";
 
 /** The kinds of things whose changes a viewer can follow. */
-export const FOLLOWED_KINDS = ["sensors", "rooms", "people"] as const;
+export const FOLLOWED_KINDS = ["sensors", "rooms", "people", "views"] as const;
 
 /** One of {@link FOLLOWED_KINDS}. */
 export type FollowedKind = (typeof FOLLOWED_KINDS)[number];

@@ -140,5 +140,6 @@ export * from "./viewer-requests.ts";
 export * from "./views/lane.ts";
 export * from "./views/lanes-query.ts";
 export * from "./views/signal-key.ts";
+export * from "./views/signal-order.ts";
 export * from "./views/view.ts";
 export { MAX_WORN_SENSORS } from "./worn-sensors.ts";

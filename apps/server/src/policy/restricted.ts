@@ -82,6 +82,7 @@ export const RESTRICTED_ROUTES: Readonly<
 	"PUT /api/rooms/:id/sessions/:session/attendance": true,
 	"PUT /api/rooms/:id/sessions/:session/pause": true,
 	"DELETE /api/rooms/:id/sessions/:session/pause": true,
+	"GET /api/rooms/:id/view": true,
 	"GET /api/search": true,
 	"GET /api/sensors": true,
 	"GET /api/sensors/:id": true,

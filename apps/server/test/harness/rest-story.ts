@@ -229,6 +229,11 @@ async function roomStory(ask: Ask, ann: { token: string; id: string }): Promise<
 	await ask("PUT", `${at}/sensor-types/generic`, { body: { high: 30, unit: "°C" } });
 	await ask("GET", `${at}/sensor-types`);
 	await ask("DELETE", `${at}/sensor-types/generic`);
+	const shown = await ask("POST", "/api/views", {
+		body: { name: "Gift", window_ms: null, lanes: [{ sensor_id: "gift", attribute_id: "temp" }] },
+	});
+	await ask("PUT", `${at}/view`, { body: { view_id: shown.view.id } });
+	for (const method of ["GET", "DELETE"]) await ask(method, `${at}/view`);
 	const { annotation } = await ask("POST", `${at}/annotations`, {
 		body: { at: 1_000, data: { text: "Here" } },
 	});

@@ -3,6 +3,7 @@ import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
+import type { View } from "@sensocto/protocol";
 import { loadAutomerge } from "@sensocto/room-doc";
 import { CLI_PROGRAM, findExternalData, freePort, launchProcess, waitUntil } from "@sensocto/testkit";
 import mqtt from "mqtt";
@@ -781,10 +782,21 @@ describe.each(WITH_ACCOUNTS)("release $release from $source", ({ launch, release
 
 		it("returns the saved views", async () => {
 			for (const [name, views] of Object.entries<string[]>(answers["saved views"])) {
-				const { ui_state } = await as(name).ok("GET", "/api/me/preferences");
-				const stored = Object.keys(ui_state).filter((key) => key.startsWith("view:"));
-				expect(stored.sort(), name).toEqual(views.map((view) => `view:${view}`));
+				const saved: View[] = (await as(name).ok("GET", "/api/views")).views;
+				expect(saved.map((view) => view.name).sort(), name).toEqual(views);
+				for (const view of saved) expect(view.lanes, view.name).not.toEqual([]);
 			}
+			const { views } = await as("resident").ok("GET", "/api/views");
+			expect(views.toSorted((a: View, b: View) => a.name.localeCompare(b.name))).toMatchObject([
+				{
+					window_ms: 3_600_000,
+					at: 1_798_983_600_000,
+					time: "elapsed",
+					lanes: [{ sensor_id: "bench", attribute_id: "force", tall: true, min: 0, max: 10 }],
+				},
+				// Neither signal has a unit, so `axis=one` has overlaid them.
+				{ wall: true, lanes: [{ attribute_id: "power", overlays: [{ attribute_id: "force" }] }] },
+			]);
 		});
 	});
 });

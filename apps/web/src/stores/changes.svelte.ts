@@ -61,6 +61,7 @@ export const changes: Readonly<Record<FollowedKind, Counts>> = {
 	sensors: new Counts(),
 	rooms: new Counts(),
 	people: new Counts(),
+	views: new Counts(),
 };
 
 const { channel } = session.viewer;

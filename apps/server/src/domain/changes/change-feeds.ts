@@ -33,7 +33,7 @@ interface Followed {
 const keyOf = (kind: FollowedKind, id: string): string => `${kind} ${id}`;
 
 /**
- * Sends the `changed` event to the viewers that follow a sensor, a room or a person.
+ * Sends the `changed` event to the viewers that follow a sensor, a room, a person or a view.
  *
  * Invariant: the event contains only IDs that the viewer has sent. The viewer loads the data through the usual routes.
  */

@@ -11,6 +11,7 @@ import { inputSensorIds } from "../formulas/saved-formula.ts";
 import type { SampleRepairs } from "../repairs/sample-repairs.ts";
 import type { RoomsPart } from "../rooms/part.ts";
 import type { SensorIndexPart } from "../sensor-index/part.ts";
+import type { ViewsPart } from "../views/part.ts";
 import { ChangeFeeds } from "./change-feeds.ts";
 import { roomState } from "./room-state.ts";
 
@@ -24,6 +25,7 @@ interface Dependencies {
 	readonly repairs: { readonly repairs: Pick<SampleRepairs, "editListeners"> };
 	readonly rooms: RoomsPart;
 	readonly sensorIndex: SensorIndexPart;
+	readonly views: Pick<ViewsPart, "inRooms" | "store">;
 }
 
 /** Notifies open pages of edits, renames and changes of sharing. Each event that it listens to occurs on every node. */
@@ -77,6 +79,12 @@ export function changesPart({ clock, parts }: Base, dependencies: Dependencies) 
 		for (const room of store.of(id))
 			feeds.report("rooms", room.id, (who) => may(who, "change", room) && knowsName(who));
 	});
+
+	const { views } = dependencies;
+	views.store.listeners.add((view) => feeds.report("views", view.id, (who) => may(who, "see", view)));
+	views.inRooms.listeners.add((id) =>
+		feeds.report("rooms", id, (who) => may(who, "see", store.resource(id))),
+	);
 
 	return parts.make({ viewerFeed: (viewer) => feeds.feed(viewer) });
 }

@@ -16,6 +16,8 @@ export type RoomFeature =
 	| "files"
 	| "calls"
 	| "pacer"
+	/** Show a host's saved view. */
+	| "view"
 	| "sessions"
 	| "tickets"
 	/** Change the surfaces and the annotations that the room's document contains. */
@@ -32,6 +34,7 @@ export const MISSING_FEATURES: Readonly<Record<RoomKind, Partial<Record<RoomFeat
 		calls: "calls_disabled",
 		// The lobby has no host.
 		pacer: "forbidden",
+		view: "forbidden",
 		sessions: "forbidden",
 		// Its annotations refer to sensors that not everyone can see, so its document stays on the server.
 		tickets: "lobby_is_open",
@@ -41,6 +44,7 @@ export const MISSING_FEATURES: Readonly<Record<RoomKind, Partial<Record<RoomFeat
 		listing: "forbidden",
 		members: "forbidden",
 		settings: "forbidden",
+		view: "forbidden",
 		// A practice room plays nothing, and must not give every guest a quota for files.
 		files: "forbidden",
 	},

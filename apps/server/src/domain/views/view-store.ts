@@ -1,18 +1,16 @@
+import { parseExpression } from "@sensocto/formulas";
 import { ListenerSet, phrase, SensoctoError } from "@sensocto/protocol";
-import type { newViewSchema } from "@sensocto/protocol/schemas";
+import type { NewView } from "@sensocto/protocol/schemas";
 import type { Clock } from "@sensocto/supervision";
 import { type Kysely, type Selectable, sql } from "kysely";
-import type { z } from "zod";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { withinLimits } from "../../infrastructure/database/row-limits.ts";
 import type { Schema } from "../../infrastructure/database/schema.ts";
 import { uuidV7 } from "../../infrastructure/database/uuid-v7.ts";
 import { SetIndex } from "../../infrastructure/set-index.ts";
 import type { SavedViewResource } from "../../policy/resources.ts";
+import { throwForCaller } from "../reading/computed/expression-error.ts";
 import type { ViewsTable } from "./tables.ts";
-
-/** A view to save. */
-export type NewView = z.infer<typeof newViewSchema>;
 
 /** A view without its name. Its sensor ids are the listed ones. */
 export type ViewDefinition = Omit<NewView, "name">;
@@ -73,9 +71,9 @@ export class ViewStore {
 		return this.#kysely.selectFrom("views").selectAll().where("owner_id", "=", owner).orderBy("id").execute();
 	}
 
-	/** @throws SensoctoError `too_many_views`, `validation_failed` */
+	/** @throws SensoctoError `too_many_views`, `validation_failed`, `invalid_expression` */
 	async add(owner: string, view: NewView): Promise<ViewRow> {
-		checkSize(view);
+		checkView(view);
 		const [row] = await this.addAll(owner, async () => [view]);
 		return row!;
 	}
@@ -105,14 +103,14 @@ export class ViewStore {
 
 	/**
 	 * @param alongside runs in the same transaction, while the row is locked. An error leaves the view unchanged.
-	 * @throws SensoctoError `view_not_found`, `validation_failed`
+	 * @throws SensoctoError `view_not_found`, `validation_failed`, `invalid_expression`
 	 */
 	async replace(
 		id: string,
 		view: NewView,
 		alongside?: (db: Kysely<Schema>, row: ViewRow) => Promise<void>,
 	): Promise<ViewRow> {
-		checkSize(view);
+		checkView(view);
 		const row = await this.#kysely.transaction().execute(async (db) => {
 			const replaced = await db
 				.updateTable("views")
@@ -157,11 +155,18 @@ export class ViewStore {
 	}
 }
 
-function checkSize(view: NewView): void {
-	if (Buffer.byteLength(JSON.stringify(view)) <= VIEW_QUOTA.bytes) return;
-	throw new SensoctoError("validation_failed", {
-		received: phrase`the view is larger than ${VIEW_QUOTA.bytes / 1_000} kB`,
-	});
+/** Checks only the syntax of filters. Whether one suits its signal can change, and its lane then reports that. */
+function checkView(view: NewView): void {
+	if (Buffer.byteLength(JSON.stringify(view)) > VIEW_QUOTA.bytes)
+		throw new SensoctoError("validation_failed", {
+			received: phrase`the view is larger than ${VIEW_QUOTA.bytes / 1_000} kB`,
+		});
+	for (const [lane, { filter }] of view.lanes.entries())
+		try {
+			if (filter !== undefined) parseExpression(filter);
+		} catch (error) {
+			throwForCaller(error, { lane });
+		}
 }
 
 function columnsOf({ name, ...definition }: NewView): { name: string; definition: string } {

@@ -8,6 +8,7 @@ import type { FormulasPart } from "../../domain/formulas/part.ts";
 import type { PracticePlans } from "../../domain/practice/practice-plans.ts";
 import type { Attendees } from "../../domain/recordings/sessions/attendees.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
+import type { ViewsPart } from "../../domain/views/part.ts";
 import type { RouteConfig, TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
@@ -21,6 +22,7 @@ interface PersonalExportContext {
 	readonly ownership: Pick<Ownership, "resource">;
 	readonly plans: Pick<PracticePlans, "exportOf" | "pastOf">;
 	readonly users: Pick<UserStore, "exportOf">;
+	readonly views: Pick<ViewsPart, "list">;
 }
 
 const config = { permission: "self:see", audit: "export personal data" } satisfies RouteConfig;
@@ -43,6 +45,7 @@ export function personalExportRoutes(app: TypedApp, context: PersonalExportConte
 			past_practice_plans: await plans.pastOf(account),
 			attended_sessions: await context.attendees.exportOf(account),
 			formulas: context.formulas.store.of(account).map((each) => context.formulas.view(identity, each)),
+			views: await context.views.list(identity, account),
 		};
 		const isShown = (id: string): boolean => may(identity, "see past", ownership.resource(id));
 		const recordings = data.recordings.map((each) => ({ ...each, sensors: each.sensors.filter(isShown) }));

@@ -31,7 +31,7 @@ export function viewRoutes(app: TypedApp, { me, views }: ViewRoutesContext): voi
 			},
 		},
 		async ({ identity }) => ({
-			views: (await store.of(await me.account(identity))).map((row) => show(identity, row)),
+			views: await views.list(identity, await me.account(identity)),
 		}),
 	);
 

@@ -64,7 +64,8 @@ export const ERASURE_RULES = {
 		// A later sensor with the same id must not appear in a view. The first overlay takes the place of a purged signal.
 		"views.definition": `update views set definition = jsonb_set(definition, '{lanes}', (
 				select coalesce(jsonb_agg(jsonb_strip_nulls(
-					lane - case when lane ->> 'sensor_id' = any($1) then '{title,min,max,span,hidden}' else '{}' end::text[]
+					lane - case when lane ->> 'sensor_id' = any($1) then '{title,min,max,span,hidden}'
+						when jsonb_path_query_array(lane, '$.**.sensor_id') ?| $1 then '{title}' else '{}' end::text[]
 						|| (kept -> 0) || jsonb_build_object('overlays', nullif(kept - 0, '[]'))) order by n), '[]')
 				from jsonb_array_elements(definition -> 'lanes') with ordinality as lanes (lane, n), lateral (
 					select jsonb_agg(jsonb_build_object('sensor_id', id -> 'sensor_id', 'attribute_id', id -> 'attribute_id') order by m) kept

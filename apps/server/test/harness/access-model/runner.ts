@@ -24,6 +24,7 @@ import { type Choice, type Operation, operations, type Plan } from "./operations
 import { checkPhonePractice, checkPracticePauses, QUIET_MS } from "./phone-practice.ts";
 import { probeFromNetwork, probeRoutes } from "./route-probes.ts";
 import { checkPhoneStates } from "./scenes.ts";
+import { checkRoomView } from "./view-probes.ts";
 import { GUEST, NAMES, READERS, WITHIN, type World } from "./world.ts";
 
 /** An event that accompanies an operation, and must not change who sees what. */
@@ -115,6 +116,7 @@ export class Runner {
 			...names.map((name) => labelled(name, () => this.#checkPerson(name))),
 			checkMail(world),
 		]);
+		await checkRoomView(world, names);
 		if (replayer !== GUEST && world.model.isActive(replayer)) await checkReplay(world, replayer, sensor);
 		if (replayer === GUEST) expect(await probeFromNetwork(world)).toEqual([]);
 		await checkTickets(world);

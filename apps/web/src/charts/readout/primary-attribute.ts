@@ -2,7 +2,6 @@ import {
 	type AttributeSummary,
 	type AttributeType,
 	convertUnit,
-	isDescription,
 	isRecord,
 	type SensorSummary,
 	typeOfAttribute,
@@ -10,46 +9,7 @@ import {
 import { readableName } from "../../text/readable-name.ts";
 import { inLine, word } from "../../text/word.ts";
 
-/** Attribute types that can represent a sensor, in order of preference. */
-const PREFERRED_TYPES: readonly string[] = [
-	"ecg",
-	"respiration",
-	"heartrate",
-	"spo2",
-	"hrv",
-	"ppg",
-	"geolocation",
-	"eye_gaze",
-	"imu",
-	"accelerometer",
-	"skeleton",
-	"cpu",
-	"temperature",
-];
-
-/** Attribute types that represent a sensor only if it has no others. */
-const AUXILIARY_TYPES: readonly string[] = [
-	"battery",
-	"signal_quality",
-	"status",
-	"body_location",
-	"device_name",
-	"firmware",
-];
-
-/** Returns the primary attribute, which represents the sensor in the view of all sensors. Undefined if it has none. */
-export function primaryAttribute(sensor: SensorSummary): AttributeSummary | undefined {
-	let best: AttributeSummary | undefined;
-	let bestRank = Number.POSITIVE_INFINITY;
-	for (const attribute of sensor.attributes) {
-		const rank = rankOf(attribute);
-		if (rank < bestRank && !isDescription(attribute, sensor.attributes)) {
-			best = attribute;
-			bestRank = rank;
-		}
-	}
-	return best;
-}
+export { primaryAttribute } from "@sensocto/protocol";
 
 /** Maps a signal's type to the type of the value shown next to it. */
 const SECONDARY_TYPES: Readonly<Record<string, string>> = {
@@ -139,12 +99,4 @@ export function distinctLabels(attributes: readonly AttributeSummary[]): Map<str
 			return [id, byLabel.get(label)!.length > 1 ? `${label} (${id})` : label];
 		}),
 	);
-}
-
-function rankOf(attribute: AttributeSummary): number {
-	const { type } = catalogued(attribute);
-	if (AUXILIARY_TYPES.includes(type)) return 1000;
-	const index = PREFERRED_TYPES.indexOf(type);
-	// A measured signal ranks before one derived from it.
-	return (index === -1 ? 100 : index) + (attribute.derived_from === null ? 0 : 50);
 }

@@ -4,6 +4,7 @@ import { formulaSchema } from "./formula-responses.ts";
 import { messageMappingSchema } from "./message-responses.ts";
 import { storedPlanSchema } from "./plan-responses.ts";
 import { timeSchema } from "./response.ts";
+import { savedViewSchema } from "./view-responses.ts";
 
 /** The current user as sent to clients. */
 export const meSchema = z.object({
@@ -132,6 +133,7 @@ export const personExportSchema = z.object({
 		.optional()
 		.describe("The ids of the meetings that the user has joined."),
 	formulas: z.array(formulaSchema).optional(),
+	views: z.array(savedViewSchema).optional(),
 	message_mappings: z.array(messageMappingSchema.omit({ scope: true })),
 	thresholds: z.array(
 		z.object({

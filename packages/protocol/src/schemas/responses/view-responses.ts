@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { viewLaneSchema, viewSchema } from "../view-schemas.ts";
-import { timeSchema } from "./response.ts";
+import { type ResponseBody, timeSchema } from "./response.ts";
 
 /** A view to save. */
 export const newViewSchema = viewSchema.safeExtend({
@@ -25,3 +25,12 @@ export const roomDashboardSchema = z.object({
 	name: z.string().nullable().describe("Null if signals are left out, because it can name their sensors."),
 	lanes: lanes.describe("Only the signals that the caller may see."),
 });
+
+/** A view to save. */
+export type NewView = z.infer<typeof newViewSchema>;
+
+/** A saved view, as a client receives it. */
+export type SavedView = z.input<typeof savedViewSchema>;
+
+/** The view that a room shows. */
+export type RoomDashboard = ResponseBody<typeof roomDashboardSchema>;

@@ -38,12 +38,7 @@ const STATE_NAME = /state|status|mode|stage|phase/i;
 /** A text signal with more distinct values consists of events. */
 const MAX_STATES = 8;
 
-/** Whether a signal is shown as states, events or a structure instead of lines. */
-export function hasLabels(attribute: AttributeSummary): boolean {
-	const { fields, shape, type } = typeOfAttribute(attribute);
-	if (shape === "structured" || type === "button" || type === "tap") return true;
-	return fields.length === 1 && fields[0]!.states !== undefined;
-}
+export { hasLabels } from "@sensocto/protocol";
 
 /** Decides how a signal with labels is shown, from its type, its name and the values that are loaded. */
 export function labelKind(attribute: AttributeSummary, values: readonly TimedValue[]): LabelKind {
