@@ -166,8 +166,4 @@ test("tiles can be arranged by keyboard, click and drag, and a link shares the l
 
 	await page.getByTestId("restore").click();
 	await expect.poll(() => arrangement(page)).toBe("1t 2t 3t 4t");
-
-	await page.getByTestId("wall").click();
-	await expect(page.getByRole("link", { name: "Home", exact: true })).toHaveCount(0);
-	await expect(tileOf(page, "own-1")).toBeVisible();
 });

@@ -148,15 +148,6 @@ const code = $derived(page === undefined ? undefined : pageCode.of(page === "ses
 	display: none;
 }
 
-/* In full-screen mode, show only the page content. */
-:global(:root:fullscreen) .app {
-	grid-template-columns: minmax(0, 1fr);
-}
-
-:global(:root:fullscreen) :is(.app, main) > :global(nav) {
-	display: none;
-}
-
 main {
 	display: flex;
 	flex-direction: column;

@@ -24,7 +24,7 @@ export const VIEW_LIMITS = {
 	maxWindowMs: 50 * 366 * DAY_MS,
 } as const;
 
-/** One lane of a view, with all defaults filled in. Its position in the view identifies it. */
+/** One lane of a view, with all defaults filled in. */
 export interface Lane {
 	/** The keys of its signals; see `signalKey`. Several signals are overlaid. */
 	readonly signals: readonly string[];

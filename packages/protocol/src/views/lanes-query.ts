@@ -8,7 +8,7 @@ import {
 	type Lane,
 	VIEW_LIMITS,
 } from "./lane.ts";
-import { readSignalKey, signalKey } from "./signal-key.ts";
+import { plainKey, readSignalKey, signalKey } from "./signal-key.ts";
 
 /**
  * Parses the `lanes` parameter, as in `a/ecg;tall,a/temp|b/temp;min=10;max=30,a/temp;gauge;width=1`.
@@ -57,7 +57,12 @@ export function writeLanes(lanes: readonly Lane[], sensorId = ""): string {
 	let lastFilter: string | null = null;
 	const written = lanes.map((lane) => {
 		const { filter, hidden, high, highHz, isLog, isTall, kind, low, signals, span, title, width } = lane;
-		const parts = [signals.map((key) => (key.startsWith(prefix) ? key.slice(prefix.length) : key)).join("|")];
+		const parts = [
+			signals
+				.map(plainKey)
+				.map((key) => (key.startsWith(prefix) ? key.slice(prefix.length) : key))
+				.join("|"),
+		];
 		if (isTall) parts.push("tall");
 		if (low !== null) parts.push(`min=${low}`);
 		const [highName, hertzName] = maxNamesOf(kind);

@@ -9,10 +9,13 @@ export function signalKey({ sensorId, attributeId }: SignalId): string {
 	return `${encodeURIComponent(sensorId)}/${encodeURIComponent(attributeId)}`;
 }
 
+/** Removes the number with which the viewer tells apart the lanes of one signal, as in `air/temp#2`. */
+export const plainKey = (key: string): string => key.replace(/#\d+$/, "");
+
 /** Parses a {@link signalKey}. Returns undefined if it is malformed. */
 export function readSignalKey(key: string): SignalId | undefined {
 	try {
-		const [sensorId = "", attributeId = "", ...rest] = key.split("/").map(decodeURIComponent);
+		const [sensorId = "", attributeId = "", ...rest] = plainKey(key).split("/").map(decodeURIComponent);
 		return sensorId === "" || attributeId === "" || rest.length > 0 ? undefined : { sensorId, attributeId };
 	} catch {
 		return undefined;

@@ -19,6 +19,8 @@ export interface Backdrop {
 	/** The times of sparse events. */
 	readonly marks: readonly number[];
 	readonly palette: Palette;
+	/** The factor by which the labels and the value axis are enlarged, on a large screen. */
+	readonly scale?: number;
 }
 
 /** A lane's canvas. Its context is scaled to CSS pixels, and its origin is at the left edge of the time axis. */
@@ -34,15 +36,16 @@ export interface PlotCanvas {
 /** Calls `draw` with a lane's canvas, and restores its context afterwards. */
 export function paint(
 	ctx: CanvasRenderingContext2D,
-	{ palette, window }: Backdrop,
+	{ palette, scale = 1, window }: Backdrop,
 	draw: (canvas: PlotCanvas) => void,
 ): void {
-	const width = ctx.canvas.width / devicePixelRatio - VALUE_AXIS_PX;
-	const height = ctx.canvas.height / devicePixelRatio;
+	const ratio = devicePixelRatio * scale;
+	const width = ctx.canvas.width / ratio - VALUE_AXIS_PX;
+	const height = ctx.canvas.height / ratio;
 	const pixelMs = (window.toMs - window.fromMs) / width;
 	const xOf = (timeMs: number): number => Math.min(width, Math.max(0, (timeMs - window.fromMs) / pixelMs));
 	ctx.save();
-	ctx.scale(devicePixelRatio, devicePixelRatio);
+	ctx.scale(ratio, ratio);
 	ctx.translate(VALUE_AXIS_PX, 0);
 	ctx.font = PLOT_FONT;
 	ctx.textBaseline = "middle";

@@ -1,5 +1,6 @@
 import { DAY_MS, HOUR_MS } from "@sensocto/protocol";
 import { dateText } from "../../text/date-text.ts";
+import { duration } from "../../text/duration.ts";
 import { numberText, roundedText } from "../../text/number-text.ts";
 import { perLocale } from "../../text/per-locale.ts";
 import { playingTime } from "../../text/playing-time.ts";
@@ -48,6 +49,9 @@ export function readElapsed(text: string): number {
 	const parts = text.replace(",", ".").split(":").map(Number);
 	return Math.round(1_000 * parts.reduce((seconds, part) => 60 * seconds + part));
 }
+
+/** Formats the length of a window. */
+export const windowText = (ms: number): string => (duration(ms) === "1 d" ? "24 h" : duration(ms));
 
 /** Formats the length of a selection: "82 ms", "2.344 s", "2:56.400", "3 d 4.5 h". */
 export function lengthText(ms: number): string {

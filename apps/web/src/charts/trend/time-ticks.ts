@@ -22,11 +22,16 @@ const CLOCK_LABEL_PX = 76;
 const ELAPSED_LABEL_PX = 56;
 const FRACTION_PX = 28;
 
+/** On an axis below this width, the labels of minutes, hours and days are closer together, so that it has several. */
+const NARROW = { axisPx: 400, labelPx: 54 } as const;
+
 /** Returns ticks at round times: since `originMs` if it is given, and otherwise in the local calendar. */
 export function timeTicks(range: TimeRange, widthPx: number, originMs: number | undefined): TimeTick[] {
 	const pixelMs = (range.toMs - range.fromMs) / Math.max(1, widthPx);
 	const labelPx = originMs === undefined ? CLOCK_LABEL_PX : ELAPSED_LABEL_PX;
-	const fits = (ms: number): boolean => ms / pixelMs >= labelPx + (ms < 1_000 ? FRACTION_PX : 0);
+	const isShort = (ms: number): boolean => widthPx < NARROW.axisPx && ms >= 60_000 && ms < MONTH_MS;
+	const fits = (ms: number): boolean =>
+		ms / pixelMs >= (isShort(ms) ? NARROW.labelPx : labelPx + (ms < 1_000 ? FRACTION_PX : 0));
 	const stepMs = STEPS_MS.find(fits) ?? 240 * MONTH_MS;
 	if (originMs !== undefined)
 		return multiples(range, stepMs, originMs).map((atMs) => ({

@@ -33,6 +33,8 @@ interface TrendFrame {
 	readonly axes: readonly ValueAxis[];
 	/** In the unit of the left axis. */
 	readonly alarmLimits: readonly number[];
+	/** Whether sparse lines are wider, for a dashboard that is read at a glance. */
+	readonly isBold?: boolean;
 }
 
 /** Minimum width of a gap that gets a label. */
@@ -40,6 +42,7 @@ const GAP_TEXT_PX = 104;
 
 /** Width of a line, and of a dense one. Browsers rasterise a line of one pixel several times faster. */
 const LINE_PX = 1.3;
+const BOLD_LINE_PX = 1.8;
 const DENSE_LINE_PX = 1;
 
 /** Samples that are at least this far apart get a dot. */
@@ -57,7 +60,8 @@ export class TrendPlot {
 	readonly #plot: uPlot;
 	#frame: TrendFrame | undefined;
 
-	constructor(host: HTMLElement, width: number, height: number, lines: readonly TrendLine[]) {
+	/** @param scale the scale of the backdrops that it will draw */
+	constructor(host: HTMLElement, width: number, height: number, lines: readonly TrendLine[], scale = 1) {
 		const fixed: uPlot.Scale = { time: false, auto: false, range: (_plot, min, max) => [min, max] };
 		const options: uPlot.Options = {
 			width,
@@ -66,7 +70,7 @@ export class TrendPlot {
 			// All lanes share one cursor and one time axis, which the viewer draws.
 			cursor: { show: false },
 			axes: [{ show: false }, { show: false, scale: "y0" }],
-			padding: [PADDING_PX, 0, PADDING_PX, VALUE_AXIS_PX],
+			padding: [PADDING_PX * scale, 0, PADDING_PX * scale, VALUE_AXIS_PX * scale],
 			scales: { x: fixed, y0: fixed, y1: fixed },
 			series: [{}, ...lines.map(seriesOf)],
 			hooks: {
@@ -85,7 +89,9 @@ export class TrendPlot {
 		this.#frame = frame;
 		const { axes, backdrop, data } = frame;
 		const isDense = data.x.length > this.#plot.width / 2;
-		for (const series of this.#plot.series) series.width = isDense ? DENSE_LINE_PX : LINE_PX;
+		const sparsePx = frame.isBold ? BOLD_LINE_PX : LINE_PX;
+		const linePx = (isDense ? DENSE_LINE_PX : sparsePx) * (backdrop.scale ?? 1);
+		for (const series of this.#plot.series) series.width = linePx;
 		this.#plot.batch(() => {
 			this.#plot.setData([data.x, ...data.ys] as uPlot.AlignedData, false);
 			this.#plot.setScale("x", { min: backdrop.window.fromMs, max: backdrop.window.toMs });

@@ -1,8 +1,16 @@
-import { DAY_MS, HOUR_MS, VIEW_LIMITS } from "@sensocto/protocol";
+import { DAY_MS, HOUR_MS, VIEW_LIMITS, WEEK_MS } from "@sensocto/protocol";
 import type { TimeRange } from "./trend-axis.svelte.ts";
 
-/** Preset window lengths on pages with history: 10 s, 1 min, 5 min, 1 h, 24 h. Zooming gives other lengths. */
-export const TREND_WINDOWS: readonly number[] = [10_000, 60_000, 300_000, HOUR_MS, DAY_MS];
+/** Preset window lengths on pages with history: 10 s, 1 min, 5 min, 1 h, 24 h, 7 d, 30 d. Zooming gives other lengths. */
+export const TREND_WINDOWS: readonly number[] = [
+	10_000,
+	60_000,
+	300_000,
+	HOUR_MS,
+	DAY_MS,
+	WEEK_MS,
+	30 * DAY_MS,
+];
 
 /** Returns a window length that suits the fastest of the given sample intervals. */
 export function defaultWindow(intervalsMs: readonly number[]): number {

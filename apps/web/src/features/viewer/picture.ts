@@ -1,8 +1,9 @@
 import type { Attachment } from "svelte/attachments";
 import type { LineStyle } from "../../charts/trend/line-style.ts";
-import { PLOT_FONT, VALUE_AXIS_PX } from "../../charts/trend/plot-canvas.ts";
+import { type Palette, PLOT_FONT, VALUE_AXIS_PX } from "../../charts/trend/plot-canvas.ts";
 import { dateTimeText } from "../../text/date-text.ts";
 import { saveText } from "../../ui/save-text.ts";
+import { paintElement } from "./paint-element.ts";
 import type { ViewerState } from "./viewer-state.svelte.ts";
 
 /** A line's name with its unit, and its style. */
@@ -12,6 +13,7 @@ export interface LegendEntry extends LineStyle {
 
 const MARGIN_PX = 36;
 const LINE_PX = 20;
+const TITLE_FONT = PLOT_FONT.replace("12px", "600 16px");
 
 /** Safari's limits for a canvas, in pixels. */
 const MAX_SIDE = 16_384;
@@ -27,12 +29,13 @@ export function pictured(legend: () => readonly LegendEntry[]): Attachment {
 	return (row) => void legends.set(row, legend);
 }
 
-/** Downloads a PNG of all lanes on the time axis, including those outside the screen. */
+/** Downloads a PNG of all lanes on the time axis, or of all cards of a dashboard, including those outside the screen. */
 export async function savePicture(viewer: ViewerState, title: string): Promise<void> {
 	viewer.drawsAll = true;
 	try {
 		await lanesDrawn(viewer);
-		const blob = await new Promise<Blob | null>((resolve) => drawPicture(viewer, title).toBlob(resolve));
+		const canvas = (viewer.isDashboard ? drawDashboard : drawPicture)(viewer, title);
+		const blob = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve));
 		const problem = "The picture is too large for this browser. Hide some lanes.";
 		if (blob === null) throw new Error(problem);
 		saveText(blob, `${title}.png`, blob.type);
@@ -55,15 +58,7 @@ async function lanesDrawn({ readers }: ViewerState): Promise<void> {
 	}
 }
 
-function drawPicture({ axis, palette, ticks, timeline }: ViewerState, title: string): HTMLCanvasElement {
-	const rows = [...document.querySelectorAll(".viewer-row")].flatMap((row) => {
-		const legend = legends.get(row)?.() ?? [];
-		const plot = row.querySelector("canvas");
-		return plot && legend.length > 0 ? { legend, plot } : [];
-	});
-	const rowsPx = rows.reduce((sum, { legend, plot }) => sum + legend.length * LINE_PX + plot.clientHeight, 0);
-	const width = VALUE_AXIS_PX + axis.widthPx + 2 * MARGIN_PX;
-	const height = rowsPx + 5 * LINE_PX;
+function emptyPicture(width: number, height: number, palette: Palette): CanvasRenderingContext2D {
 	const scale = Math.min(devicePixelRatio, MAX_SIDE / height, Math.sqrt(MAX_AREA / (width * height)));
 	const canvas = document.createElement("canvas");
 	canvas.width = width * scale;
@@ -72,9 +67,44 @@ function drawPicture({ axis, palette, ticks, timeline }: ViewerState, title: str
 	ctx.scale(scale, scale);
 	ctx.fillStyle = palette("--surface-0");
 	ctx.fillRect(0, 0, width, height);
+	return ctx;
+}
+
+function captionOf({ axis, timeline }: ViewerState): string {
+	const dates = [axis.window.fromMs, axis.window.toMs].map((timeMs) => dateTimeText(timeMs));
+	return timeline.mode === "clock" ? [...new Set(dates)].join(" – ") : "Since the start";
+}
+
+function drawDashboard(viewer: ViewerState, title: string): HTMLCanvasElement {
+	const grid = document.querySelector(".viewer [data-lanes]")!;
+	const { height, width, x, y } = grid.getBoundingClientRect();
+	const ctx = emptyPicture(width + 2 * LINE_PX, height + 4 * LINE_PX, viewer.palette);
+	ctx.translate(LINE_PX, 2 * LINE_PX);
+	ctx.fillStyle = viewer.palette("--text-0");
+	ctx.font = TITLE_FONT;
+	ctx.fillText(title, 0, -12, width);
+	ctx.fillStyle = viewer.palette("--text-1");
+	ctx.font = PLOT_FONT;
+	ctx.fillText(captionOf(viewer), 0, height + LINE_PX, width);
+	ctx.translate(-Math.round(x), -Math.round(y));
+	paintElement(ctx, grid);
+	return ctx.canvas;
+}
+
+function drawPicture(viewer: ViewerState, title: string): HTMLCanvasElement {
+	const { axis, palette, ticks } = viewer;
+	const rows = [...document.querySelectorAll(".viewer-row")].flatMap((row) => {
+		const legend = legends.get(row)?.() ?? [];
+		const plot = row.querySelector("canvas");
+		return plot && legend.length > 0 ? { legend, plot } : [];
+	});
+	const rowsPx = rows.reduce((sum, { legend, plot }) => sum + legend.length * LINE_PX + plot.clientHeight, 0);
+	const width = VALUE_AXIS_PX + axis.widthPx + 2 * MARGIN_PX;
+	const height = rowsPx + 5 * LINE_PX;
+	const ctx = emptyPicture(width, height, palette);
 	ctx.translate(MARGIN_PX + VALUE_AXIS_PX, 2 * LINE_PX);
 	ctx.fillStyle = palette("--text-0");
-	ctx.font = PLOT_FONT.replace("12px", "600 16px");
+	ctx.font = TITLE_FONT;
 	ctx.fillText(title, 0, -10, axis.widthPx);
 	ctx.font = PLOT_FONT;
 	ctx.lineWidth = 2;
@@ -95,8 +125,6 @@ function drawPicture({ axis, palette, ticks, timeline }: ViewerState, title: str
 	ctx.textAlign = "center";
 	ctx.fillStyle = palette("--text-1");
 	for (const { atMs, text } of ticks) ctx.fillText(text, axis.shareOf(atMs) * axis.widthPx, 16);
-	const dates = [axis.window.fromMs, axis.window.toMs].map((timeMs) => dateTimeText(timeMs));
-	const caption = timeline.mode === "clock" ? [...new Set(dates)].join(" – ") : "Since the start";
-	ctx.fillText(caption, axis.widthPx / 2, 2 * LINE_PX);
-	return canvas;
+	ctx.fillText(captionOf(viewer), axis.widthPx / 2, 2 * LINE_PX);
+	return ctx.canvas;
 }

@@ -15,7 +15,8 @@ import NoteDialog from "./notes/note-dialog.svelte";
 import ViewerExport from "./viewer-export.svelte";
 import type { ViewerState } from "./viewer-state.svelte.ts";
 
-const { viewer }: { viewer: ViewerState } = $props();
+/** `isBelow` is set if the panel follows the lanes, instead of being beside them. */
+const { viewer, isBelow }: { viewer: ViewerState; isBelow: boolean } = $props();
 
 let chosenGroup = $state<string>();
 
@@ -38,8 +39,7 @@ const choices = $derived(
 	viewer.plotted
 		.flatMap((signal) => signal.groups.map((group) => ({ signal, group, key: groupKey({ signal, group }) })))
 		.filter(
-			({ key, signal }) =>
-				signal.groups.length === 1 || signal.kind === "spectrogram" || viewer.decimals.has(key),
+			({ key, signal }) => signal.groups.length === 1 || signal.kind !== null || viewer.decimals.has(key),
 		),
 );
 const part = $derived.by(() => {
@@ -58,7 +58,12 @@ function choose(key: string | undefined): void {
 }
 </script>
 
-<section class="vstack gap-2" class:sheet={selected} bind:offsetHeight={viewer.panelPx} data-testid="figures">
+<section
+	class="vstack gap-2"
+	class:sheet={selected && isBelow}
+	bind:offsetHeight={viewer.panelPx}
+	data-testid="figures"
+>
 	<div class="hstack justify-between min-h-8">
 		{#if selected}
 			<h2 class="text-link text-xl!" aria-live="polite" data-testid="selection-length">
@@ -188,20 +193,20 @@ function choose(key: string | undefined): void {
 }
 
 /* Below the lanes, the statistics of a selection could be many screens away. */
-@media (max-width: 1000px) {
-	.sheet {
-		position: fixed;
-		inset: auto 0 0 auto;
-		z-index: 21;
-		width: min(100%, 430px);
-		max-height: 50dvh;
-		overflow-y: auto;
-		padding: 0 14px calc(8px + env(safe-area-inset-bottom));
-		border: 1px solid var(--line);
-		border-radius: var(--r) var(--r) 0 0;
-		background: var(--surface-1);
-	}
+.sheet {
+	position: fixed;
+	inset: auto 0 0 auto;
+	z-index: 21;
+	width: min(100%, 430px);
+	max-height: 50dvh;
+	overflow-y: auto;
+	padding: 0 14px calc(8px + env(safe-area-inset-bottom));
+	border: 1px solid var(--line);
+	border-radius: var(--r) var(--r) 0 0;
+	background: var(--surface-1);
+}
 
+@media (max-width: 1000px) {
 	.actions > :global(.panel-button) {
 		min-width: var(--touch);
 	}

@@ -1,4 +1,5 @@
 <script lang="ts">
+import { signalKey } from "@sensocto/protocol";
 import type { TimeRange } from "../../charts/trend/trend-axis.svelte.ts";
 import { shiftedRange } from "../../charts/trend/trend-window.ts";
 import type { ExportRangeKind } from "../export/export-range.ts";
@@ -20,7 +21,11 @@ const { viewer, selection, period = "shown" }: Props = $props();
 const MAX_MARKERS = 50;
 
 const { axis, timeline, view } = $derived(viewer);
-const lanes = $derived(view.lanes.flatMap(({ signals }) => viewer.signalsOf(signals)));
+/** A file has each signal once, as its first lane shows it. */
+const lanes = $derived.by(() => {
+	const all = view.lanes.flatMap(({ signals }) => viewer.signalsOf(signals));
+	return [...Map.groupBy(all, signalKey).values()].map(([first]) => first!);
+});
 const range = (): TimeRange => selection ?? axis.span();
 /** Aligned recordings have no date in common, only the time since their starts. */
 const ranges = $derived.by(() => {

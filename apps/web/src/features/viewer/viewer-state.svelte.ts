@@ -1,7 +1,9 @@
+import { FULL_WIDTH, type ViewContent } from "@sensocto/protocol";
 import { untrack } from "svelte";
 import { SvelteMap } from "svelte/reactivity";
 import type { SignalEvent } from "../../charts/trend/data/signal-event.ts";
 import type { Backdrop, Palette } from "../../charts/trend/plot-canvas.ts";
+import { VALUE_AXIS_PX } from "../../charts/trend/plot-canvas.ts";
 import { type TimeTick, timeTicks } from "../../charts/trend/time-ticks.ts";
 import { TrendAxis } from "../../charts/trend/trend-axis.svelte.ts";
 import { defaultWindow } from "../../charts/trend/trend-window.ts";
@@ -10,11 +12,13 @@ import { color, theme } from "../../stores/account/theme.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { ThresholdList } from "../alerts/thresholds/threshold-list.svelte.ts";
 import { matching, onAxis, sparseMarks } from "./events/event-search.ts";
+import { LaneArranging } from "./lanes/lane-arranging.svelte.ts";
 import { LaneScales } from "./lanes/lane-scales.ts";
 import type { SignalReader } from "./lanes/signal-reader.svelte.ts";
 import { SensorNotes } from "./notes/sensor-notes.svelte.ts";
 import { Timeline } from "./time/timeline.svelte.ts";
 import { ShownView } from "./view/shown-view.svelte.ts";
+import { isCard } from "./view/view.ts";
 import type { ViewerSignal } from "./view/viewer-signals.ts";
 
 /** Interval at which the limits of alarms are read again, in ms. Another tab may change them. */
@@ -27,6 +31,7 @@ export class ViewerState {
 	readonly axis: TrendAxis;
 	readonly notes: SensorNotes;
 	readonly scales: LaneScales;
+	readonly arranging: LaneArranging;
 	readonly thresholds: ThresholdList;
 
 	/** The readers of the signals that are loaded, by key. */
@@ -42,7 +47,17 @@ export class ViewerState {
 	/** Height of the panel with the statistics, in CSS pixels. */
 	panelPx = $state(0);
 
+	/** The factor by which a dashboard on a large screen enlarges its text. */
+	scale = $state(1);
+
 	readonly isWall: boolean = $derived(router.query.get("wall") === "1");
+
+	/** Whether the lanes are cards in a grid, instead of rows above one time axis. */
+	readonly isDashboard: boolean = $derived.by(() =>
+		this.view.lanes.some(
+			({ signals, width }) => width < FULL_WIDTH || isCard(this.signalsOf(signals)[0]!.kind),
+		),
+	);
 
 	/** The signals that have lines, from top to bottom. */
 	readonly plotted: readonly ViewerSignal[] = $derived.by(() =>
@@ -98,12 +113,16 @@ export class ViewerState {
 	readonly backdrop: Backdrop = $derived.by(() => {
 		const { window } = this.axis;
 		const marks = this.eventLists.flatMap((events) => sparseMarks(events, window));
-		return { window, marks, ticks: this.ticks, palette: this.palette };
+		return { window, marks, ticks: this.ticks, palette: this.palette, scale: this.scale };
 	});
 
-	/** @param ownId the sensor whose signals are shown unless the URL names others */
-	constructor(ownId?: string) {
-		this.view = new ShownView(ownId);
+	/**
+	 * @param ownId the sensor whose signals are shown unless the URL names others
+	 * @param saved returns the view whose lanes and time range apply unless the URL has others
+	 */
+	constructor(ownId?: string, saved: () => ViewContent | undefined = () => undefined) {
+		this.view = new ShownView(ownId, saved);
+		this.arranging = new LaneArranging(this.view);
 		this.timeline = new Timeline(this.view);
 		this.axis = new TrendAxis(() => (this.timeline.isRecorded ? this.timeline.whole : undefined));
 		const foundIds = $derived(JSON.stringify(this.view.sensors.map(({ sensor_id }) => sensor_id)));
@@ -111,6 +130,15 @@ export class ViewerState {
 		this.scales = new LaneScales(this.view);
 		const hasAccount = $derived(person.me?.is_guest === false && person.me.role !== "token");
 		this.thresholds = new ThresholdList(() => hasAccount, THRESHOLDS_MS);
+	}
+
+	/** Returns the backdrop of a canvas that is this wide, in CSS pixels. A card has ticks of its own. */
+	backdropOf(canvasPx: number): Omit<Backdrop, "ticks"> & { readonly ticks: readonly TimeTick[] } {
+		const { axis, backdrop, scale, timeline } = this;
+		const ticks = this.isDashboard
+			? timeTicks(axis.window, canvasPx / scale - VALUE_AXIS_PX, timeline.originMs)
+			: this.ticks;
+		return { ...backdrop, ticks };
 	}
 
 	/** Returns the events that pass the filter of the list. */

@@ -1,7 +1,15 @@
 <script lang="ts">
-import { isViewWindow, signalKey } from "@sensocto/protocol";
+import {
+	FULL_WIDTH,
+	filterSignals,
+	isViewWindow,
+	plainKey,
+	signalKey,
+	writeViewQuery,
+} from "@sensocto/protocol";
 import { type Snippet, untrack } from "svelte";
 import { innerHeight, innerWidth } from "svelte/reactivity/window";
+import LaneGrid from "../../charts/dashboard/lane-grid.svelte";
 import { isRecording } from "../../charts/trend/data/is-recording.ts";
 import { VALUE_AXIS_PX } from "../../charts/trend/plot-canvas.ts";
 import { changes } from "../../stores/changes.svelte.ts";
@@ -17,7 +25,7 @@ import SidePanel from "./side-panel.svelte";
 import ClockOffer from "./time/clock-offer.svelte";
 import TimeAxis from "./time/time-axis.svelte";
 import TimeBar from "./time/time-bar.svelte";
-import { without } from "./view/view.ts";
+import { isCard } from "./view/view.ts";
 import type { ViewerSignal } from "./view/viewer-signals.ts";
 import type { ViewerState } from "./viewer-state.svelte.ts";
 
@@ -36,6 +44,12 @@ const { viewer, actions, about, settings }: Props = $props();
 /** Number of lanes whose events stay listed while they are outside the screen. */
 const KEPT_LANES = 4;
 
+/** Number of cards that keep their number outside the screen. */
+const KEPT_CARDS = 16;
+
+/** Minimum height of a plot in a card, before the grid's scale. On a wall, the rows share the screen. */
+const CARD_PLOT_PX = { page: 150, wall: 70 } as const;
+
 const { axis, timeline, view } = untrack(() => viewer);
 
 const bounds = $derived(timeline.isRecorded ? timeline.whole : undefined);
@@ -49,7 +63,16 @@ $effect.pre(() => {
 });
 syncClockWithUrl({
 	isWindow: isViewWindow,
-	ownMs: () => (bounds ? bounds.toMs - bounds.fromMs : viewer.suitedMs),
+	ownMs: () => view.saved?.window_ms ?? (bounds ? bounds.toMs - bounds.fromMs : viewer.suitedMs),
+});
+
+// A saved view with a fixed range opens on it. A URL with a window but no time is live.
+$effect(() => {
+	router.arrivals;
+	untrack(() => {
+		const at = view.saved?.at;
+		if (at !== undefined && !router.query.has("at") && !router.query.has("window")) viewClock.hold(at);
+	});
 });
 
 // A recording is never live. It opens on the range in its URL, and otherwise on all of it.
@@ -61,7 +84,8 @@ $effect(() => {
 
 function openRecording(): void {
 	if (bounds === undefined) return;
-	const { heldAt, windowMs } = readClockQuery(router.query, isViewWindow, Number.POSITIVE_INFINITY);
+	const query = view.saved && !router.query.has("window") ? writeViewQuery(view.saved) : router.query;
+	const { heldAt, windowMs } = readClockQuery(query, isViewWindow, Number.POSITIVE_INFINITY);
 	if (heldAt !== undefined) viewClock.hold(heldAt);
 	else if (windowMs !== undefined) axis.moveTo({ fromMs: bounds.fromMs, toMs: bounds.fromMs + windowMs });
 	else axis.moveTo(bounds);
@@ -81,15 +105,20 @@ $effect(() => {
 
 const lanes = $derived(view.lanes.map((lane) => ({ lane, signals: viewer.signalsOf(lane.signals) })));
 const labelled = $derived(lanes.filter(({ signals }) => signals[0]?.groups.length === 0));
+const kept = $derived([
+	...labelled.slice(0, KEPT_LANES),
+	...lanes.filter(({ signals }) => isCard(signals[0]!.kind)).slice(0, KEPT_CARDS),
+]);
 const notes = $derived(viewer.matching(viewer.noteEvents).toSorted((a, b) => a.atMs - b.atMs));
 
 /** One or two waveforms among slow values get more height, because their shape matters. */
 const hasFewWaves = $derived(viewer.plotted.filter(({ type }) => type.waveform).length <= 2);
 const weightOf = ([first]: readonly ViewerSignal[]): number =>
-	hasFewWaves && first?.type.waveform ? 1.5 : 1;
+	hasFewWaves && !viewer.isDashboard && first?.type.waveform ? 1.5 : 1;
 
 /** The plots share the screen's height, down to a minimum at which eight fit a laptop and four a phone. */
 const height = $derived.by(() => {
+	if (viewer.isDashboard) return viewer.scale * CARD_PLOT_PX[viewer.isWall ? "wall" : "page"];
 	const plots = lanes.reduce(
 		(sum, { signals }) => sum + weightOf(signals) * (signals[0]?.groups.length ?? 0),
 		0,
@@ -108,7 +137,7 @@ const height = $derived.by(() => {
 });
 
 /** Whether the side panel is below the lanes. */
-const isNarrow = $derived((innerWidth.current ?? 0) <= 1_000);
+const isNarrow = $derived(viewer.isDashboard || (innerWidth.current ?? 0) <= 1_000);
 
 const tracks = $derived([...viewer.readers.values()].map(({ track }) => track));
 /** A lane shows the error of its filter itself. */
@@ -126,8 +155,9 @@ const error = $derived(
 <div
 	class="viewer"
 	class:wall={viewer.isWall}
+	class:dashboard={viewer.isDashboard}
 	style:--lane-height="{height}px"
-	style:--axis-width="{VALUE_AXIS_PX}px"
+	style:--plain-axis-width="{VALUE_AXIS_PX}px"
 >
 	{#if !viewer.isWall}
 		<div class="bar cluster gap-2 phone:gap-1 col-span-full">
@@ -137,7 +167,7 @@ const error = $derived(
 			{/if}
 		</div>
 	{/if}
-	<div class="min-w-0" {@attach plotGestures(axis)}>
+	<div class="lanes min-w-0" {@attach plotGestures(axis)}>
 		{#each view.missing as id (signalKey(id))}
 			<p class="py-1 text-soft wrap-anywhere" role="status">
 				{id.attributeId}
@@ -145,7 +175,7 @@ const error = $derived(
 				<button
 					type="button"
 					class={["btn btn-sm", viewer.isWall && "hidden"]}
-					onclick={() => view.change((all) => without(all, signalKey(id)))}
+					onclick={() => view.change((all) => filterSignals(all, (key) => plainKey(key) !== signalKey(id)))}
 				>
 					Remove
 				</button>
@@ -160,38 +190,43 @@ const error = $derived(
 				of them.
 			</p>
 		{/if}
-		{#if isNarrow && !viewer.isWall}
+		{#if isNarrow && !viewer.isWall && !viewer.isDashboard}
 			<EventList {viewer} isFolded />
 		{/if}
-		{#if viewer.noteEvents.length > 0}
-			<div class="border-b border-line" data-testid="notes-lane">
-				<EventRow {viewer} name="Notes" token="--accent" events={notes} />
-			</div>
-		{/if}
 		{#key changes.sensors.of(view.sensorIds)}
-			{#each lanes as entry (entry.lane.signals[0])}
-				<Lane
-					{viewer}
-					{...entry}
-					height={Math.floor(height * weightOf(entry.signals))}
-					{settings}
-					isKept={labelled.slice(0, KEPT_LANES).includes(entry)}
-				/>
-			{/each}
+			<LaneGrid isStacked={!viewer.isDashboard} fillsHeight={viewer.isWall} bind:scale={viewer.scale}>
+				{#if viewer.noteEvents.length > 0}
+					<div class="lane-card border-b border-line" style:--quarters={FULL_WIDTH} data-testid="notes-lane">
+						<EventRow {viewer} name="Notes" token="--accent" events={notes} />
+					</div>
+				{/if}
+				{#each lanes as entry (entry.lane.signals[0])}
+					<Lane
+						{viewer}
+						{...entry}
+						height={Math.floor(height * weightOf(entry.signals))}
+						{settings}
+						isKept={kept.includes(entry)}
+					/>
+				{/each}
+			</LaneGrid>
 			<TimeAxis {viewer} />
 		{/key}
 	</div>
-	<div class="side vstack content-start gap-4">
+	<div class="side relative vstack content-start gap-4">
 		{#if !viewer.isWall}
-			<SidePanel {viewer} />
-			{#if !isNarrow}
-				<EventList {viewer} />
+			{#if axis.selected || !viewer.isDashboard}
+				<SidePanel {viewer} isBelow={isNarrow} />
+			{/if}
+			{#if !isNarrow || viewer.isDashboard}
+				<EventList {viewer} isFolded={isNarrow} />
 			{/if}
 			{@render about?.()}
 		{/if}
 		{#if [...view.signals.values()].some(({ type }) => type.medical)}
 			<p class="text-caption">Not a medical device</p>
 		{/if}
+		<p class="hint" aria-live="polite">{viewer.arranging.announcement}</p>
 	</div>
 </div>
 
@@ -200,6 +235,7 @@ const error = $derived(
 	--head-width: 142px;
 	--name-size: 13px;
 	--value-size: 17px;
+	--axis-width: var(--plain-axis-width);
 	display: grid;
 	grid-template-columns: minmax(0, 1fr);
 	column-gap: 10px;
@@ -216,6 +252,41 @@ const error = $derived(
 	inset: 0 0 0 var(--axis-width);
 }
 
+.dashboard :global(.lane-grid) {
+	--head-width: 0px;
+	--tools-width: 26px;
+	--name-size: 1em;
+	--value-size: 1.3em;
+	--axis-width: calc(var(--plain-axis-width) * var(--scale));
+	margin-top: 12px;
+}
+
+.dashboard :global(.lane-grid .viewer-row) {
+	display: flex;
+	flex: auto;
+	flex-direction: column;
+}
+
+.dashboard :global(.lane-grid :is(.head .text-caption, .head .text-xs)) {
+	font-size: 0.9em;
+}
+
+.wall.dashboard :global(.lane-grid) {
+	--tools-width: 0px;
+	margin-top: 8px;
+}
+
+/* The cards fill the screen below the title. */
+.wall.dashboard {
+	min-height: calc(100dvh - max(44px, 3.6vw));
+	grid-template-rows: 1fr auto;
+}
+
+.wall.dashboard .lanes {
+	display: flex;
+	flex-direction: column;
+}
+
 .bar {
 	padding-block: 7px;
 	border-bottom: 1px solid var(--line);
@@ -223,11 +294,11 @@ const error = $derived(
 }
 
 @media (min-width: 1001px) {
-	.viewer:not(.wall) {
+	.viewer:not(.wall, .dashboard) {
 		grid-template-columns: minmax(0, 1fr) 224px;
 	}
 
-	.viewer:not(.wall) .side {
+	.viewer:not(.wall, .dashboard) .side {
 		position: sticky;
 		top: 113px;
 		max-height: calc(100dvh - 121px);
@@ -236,13 +307,13 @@ const error = $derived(
 		border-left: 1px solid var(--line);
 	}
 
-	.wall {
+	.wall:not(.dashboard) {
 		--head-width: 230px;
 		--name-size: clamp(13px, var(--lane-height) / 6, 20px);
 		--value-size: clamp(20px, var(--lane-height) / 3, 44px);
 	}
 
-	.wall :global(.signal-status) {
+	.wall:not(.dashboard) :global(.signal-status) {
 		font-size: var(--name-size);
 	}
 }

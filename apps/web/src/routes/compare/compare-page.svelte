@@ -28,7 +28,7 @@ const isAligned = $derived(timeline.mode === "aligned");
 {:else}
 	<PageHeader
 		title="Signal viewer"
-		sub={sensors.length > 1 ? counted(view.signals.size, "signal") : sensors[0]?.sensor_name}
+		sub={sensors.length > 1 ? counted(view.shownKeys.size, "signal") : sensors[0]?.sensor_name}
 		back={{ href: "/sensors", label: "All sensors" }}
 	>
 		{#if sensors.length > 0}

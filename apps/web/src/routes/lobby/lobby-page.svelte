@@ -1,5 +1,4 @@
 <script lang="ts">
-import Maximize from "@lucide/svelte/icons/maximize";
 import Search from "@lucide/svelte/icons/search";
 import Users from "@lucide/svelte/icons/users";
 import { LOBBY_ROOM_ID } from "@sensocto/protocol";
@@ -21,7 +20,6 @@ import { counted } from "../../text/counted.ts";
 import { word } from "../../text/word.ts";
 import { LAYOUT_PARAMETER, ViewLayout } from "../../tiles/layout/view-layout.svelte.ts";
 import EmptyState from "../../ui/empty-state.svelte";
-import { canEnterFullScreen, enterFullScreen } from "../../ui/full-screen.ts";
 import OnDemand from "../../ui/on-demand.svelte";
 import type { PageProps } from "../pages.ts";
 import AttentionStrip from "./attention-strip.svelte";
@@ -89,18 +87,6 @@ const hrefOf = (id: string): string => router.keeping(["q", LAYOUT_PARAMETER], r
 	{/if}
 	<div class="more contents" class:shown={isOpen}>
 		<RecordButton sensors={matching.slice(0, MAX_SENSORS).map(({ sensor_id }) => sensor_id)} name="Lobby" />
-		{#if canEnterFullScreen && sensors.length > 0}
-			<button
-				type="button"
-				class="btn btn-sm"
-				aria-label="Full screen (keeps the screen on)"
-				title="Full screen (keeps the screen on)"
-				data-testid="wall"
-				onclick={enterFullScreen}
-			>
-				<Maximize size={15} aria-hidden="true" />
-			</button>
-		{/if}
 	</div>
 	{#if live.room && (sensors.length > 0 || live.people.size > 1)}
 		{#if isOpen}

@@ -2,7 +2,6 @@ import { LENSES } from "../../lenses/registry.ts";
 import { person } from "../../stores/account/me.svelte.ts";
 import { type ThemeChoice, theme } from "../../stores/account/theme.svelte.ts";
 import type { PageName } from "../../stores/navigation/route-match.ts";
-import { canEnterFullScreen, enterFullScreen } from "../../ui/full-screen.ts";
 import { type NavTab, SECTIONS } from "../navigation.ts";
 import { OTHER_PAGES } from "./other-pages.ts";
 import type { PaletteItem } from "./palette-match.ts";
@@ -45,16 +44,6 @@ export function ownItems(): readonly PaletteItem[] {
 
 const VIEWS_AND_ACTIONS: readonly PaletteItem[] = [
 	...LENSES.map(({ id, title }) => ({ id: `/lobby/${id}`, title, detail: "view", href: `/lobby/${id}` })),
-	...(canEnterFullScreen
-		? [
-				{
-					id: "wall",
-					title: "Full screen, keep display on",
-					detail: "action",
-					run: () => void enterFullScreen(),
-				},
-			]
-		: []),
 	...THEMES.map(([choice, title]) => ({
 		id: `theme ${choice}`,
 		title,

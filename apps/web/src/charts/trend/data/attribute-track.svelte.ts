@@ -60,6 +60,7 @@ const JITTER = { maxMs: 2_000, intervals: 100_000, margin: 1.25 } as const;
  */
 export class AttributeTrack {
 	readonly #source: TrackSource;
+	readonly #keepsSamples: boolean;
 	readonly #history: WindowHistory;
 	readonly #nearby: NearbySamples;
 	readonly #patternLoader = new HistoryLoader({ read: readHistory, now: () => performance.now() });
@@ -79,12 +80,15 @@ export class AttributeTrack {
 	#isSharp = $state(false);
 	#error = $state.raw<ApiError | undefined>(undefined);
 
+	/** @param keepsSamples whether a reduced vector consists of whole samples, as a position always does */
 	constructor(
 		sensor: SensorSummary,
 		attribute: AttributeSummary,
 		windowMs: number,
 		filter: string | null = null,
+		keepsSamples = false,
 	) {
+		this.#keepsSamples = keepsSamples;
 		const seedMs = Math.max(filter === null ? MIN_SEED_MS : MIN_FILTERED_SEED_MS, windowMs);
 		this.#source = new TrackSource(sensor, attribute, Math.min(SEED_MS, seedMs), filter);
 		if (filter !== null && !isRecording(sensor))
@@ -283,7 +287,7 @@ export class AttributeTrack {
 
 	#query(plan: HistoryPlan): HistoryQuery {
 		const outages = this.isStepped || this.#infersPattern;
-		return { ...this.#source.query(plan), extremes: !this.#isPosition, outages };
+		return { ...this.#source.query(plan), extremes: !this.#isPosition && !this.#keepsSamples, outages };
 	}
 
 	/** Copies the state of the history into the reactive fields. */

@@ -1,6 +1,7 @@
 <script lang="ts">
 import ChevronLeft from "@lucide/svelte/icons/chevron-left";
 import ChevronRight from "@lucide/svelte/icons/chevron-right";
+import { plainKey } from "@sensocto/protocol";
 import type { SignalEvent } from "../../../charts/trend/data/signal-event.ts";
 import { roundedText } from "../../../text/number-text.ts";
 import DeleteNoteDialog from "../notes/delete-note-dialog.svelte";
@@ -23,9 +24,10 @@ let list = $state<HTMLElement>();
 
 const axis = $derived(viewer.axis);
 // Loading a lane without events must not sort the list again.
-const keys = $derived(
-	[...viewer.readers].flatMap(([key, { events }]) => (events.length > 0 ? key : [])).join(),
-);
+const keys = $derived.by(() => {
+	const filled = [...viewer.readers].flatMap(([key, { events }]) => (events.length > 0 ? key : []));
+	return [...Map.groupBy(filled, plainKey).values()].map(([key]) => key).join();
+});
 const sources = $derived(keys.split(","));
 const all = $derived.by((): Entry[] => {
 	const notes = viewer.noteEvents.map((event, index) => ({ ...event, note: viewer.notes.all[index] }));

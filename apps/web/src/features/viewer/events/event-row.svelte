@@ -34,7 +34,7 @@ function step(timeMs: number, direction: 1 | -1): number | undefined {
 }
 </script>
 
-<LaneRow height={isTall ? 120 : 38} legend={[{ name, token, dash: [] }]}>
+<LaneRow {viewer} height={isTall ? 120 : 38} legend={[{ name, token, dash: [] }]}>
 	{#snippet header()}
 		<h2 title={name}>{name}</h2>
 		<b class="state truncate" title={reading} data-testid="panel-value">{reading}</b>
@@ -42,7 +42,7 @@ function step(timeMs: number, direction: 1 | -1): number | undefined {
 	{/snippet}
 	<PlotSurface {viewer} label={name} {reading} {step} testid="events">
 		{#if events.length > 0}
-			<EventCanvas backdrop={viewer.backdrop} {events} {token} />
+			<EventCanvas {viewer} {events} {token} />
 		{/if}
 	</PlotSurface>
 </LaneRow>

@@ -1,6 +1,6 @@
 <script lang="ts">
 import { FORMULA_LIMITS, Formula, FormulaError } from "@sensocto/formulas";
-import { phraseText } from "@sensocto/protocol";
+import { phraseText, signalKey } from "@sensocto/protocol";
 import { untrack } from "svelte";
 import { ApiError } from "../../../api/api-error.ts";
 import { storedUnit } from "../../../charts/readout/field-unit.ts";
@@ -47,7 +47,7 @@ const alike = $derived(
 );
 
 const formulaHref = $derived.by(() => {
-	const query = new URLSearchParams({ expression, "input.x": signal.key });
+	const query = new URLSearchParams({ expression, "input.x": signalKey(signal) });
 	const { index } = signal.groups[0]!.components[0]!;
 	if (signal.type.shape === "vector") query.set("field.x", signal.type.fields[index]!.name);
 	const unit = storedUnit(signal.type, index, signal.attribute.unit);

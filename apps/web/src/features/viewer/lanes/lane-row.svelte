@@ -1,8 +1,12 @@
 <script lang="ts">
 import type { Snippet } from "svelte";
+import TimeLabels from "../../../charts/dashboard/time-labels.svelte";
+import { VALUE_AXIS_PX } from "../../../charts/trend/plot-canvas.ts";
 import { type LegendEntry, pictured } from "../picture.ts";
+import type { ViewerState } from "../viewer-state.svelte.ts";
 
 interface Props {
+	viewer: ViewerState;
 	/** Minimum height of the plot, in CSS pixels. */
 	height: number;
 	/** The names and styles for a picture of the view. */
@@ -11,14 +15,28 @@ interface Props {
 	children: Snippet;
 }
 
-const { height, legend, header, children }: Props = $props();
+const { viewer, height, legend, header, children }: Props = $props();
+
+let widthPx = $state(0);
 </script>
 
-<div class="viewer-row" {@attach pictured(() => legend)}>
+<div class="viewer-row" class:on-card={viewer.isDashboard} {@attach pictured(() => legend)}>
 	<div class="head" style:--ink={legend.length === 1 ? `var(${legend[0]?.token})` : undefined}>
 		{@render header()}
 	</div>
-	<div class="relative min-w-0" style:min-height="{height}px">{@render children()}</div>
+	<div class="relative min-w-0 grow" style:min-height="{height}px">{@render children()}</div>
+	{#if viewer.isDashboard && legend.length > 0}
+		<div class="labels" bind:clientWidth={widthPx} data-testid="card-axis">
+			<div class="time-area">
+				<TimeLabels
+					ticks={viewer.backdropOf(widthPx).ticks}
+					{...viewer.axis.window}
+					widthPx={widthPx / viewer.scale - VALUE_AXIS_PX}
+					marginPx={12}
+				/>
+			</div>
+		</div>
+	{/if}
 </div>
 
 <style>
@@ -55,6 +73,38 @@ const { height, legend, header, children }: Props = $props();
 
 .head :global(:is(li b, b.state)) {
 	font-size: var(--name-size);
+}
+
+.on-card .head {
+	display: flex;
+	flex-wrap: wrap;
+	align-items: baseline;
+	column-gap: 0.7em;
+	margin: 0 0 0.5em;
+	padding: 0 var(--tools-width) 0 0;
+	border: none;
+	line-height: 1.45;
+}
+
+.on-card .head :global(h2) {
+	padding-right: 0;
+}
+
+.on-card .head :global(b) {
+	min-height: 0;
+	font-weight: 600;
+	line-height: 1;
+}
+
+.on-card .head :global(b.state) {
+	flex: 1 1 3em;
+	line-height: 1.45;
+}
+
+.labels {
+	position: relative;
+	height: 1.4em;
+	margin-bottom: -0.4em;
 }
 
 @media (max-width: 760px) {

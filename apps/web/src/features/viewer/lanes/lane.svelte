@@ -3,19 +3,23 @@ import Ellipsis from "@lucide/svelte/icons/ellipsis";
 import type { Lane } from "@sensocto/protocol";
 import { type Snippet, untrack } from "svelte";
 import { SvelteSet } from "svelte/reactivity";
+import LaneCard from "../../../charts/dashboard/lane-card.svelte";
 import { payloadNumber } from "../../../charts/readout/tile-facts.ts";
 import { trendStats } from "../../../charts/trend/trend-stats.ts";
 import { onVisibilityChange } from "../../../stores/attention/visibility.ts";
 import { clockRevision } from "../../../stores/clock/sensor-clock.ts";
 import { router } from "../../../stores/navigation/router.svelte.ts";
 import DialogButton from "../../../ui/dialog-button.svelte";
+import CardContent from "../cards/card-content.svelte";
+import { partsOf } from "../cards/card-reading.ts";
 import EventRow from "../events/event-row.svelte";
 import { eventAt } from "../events/event-search.ts";
 import FilterTag from "../filter/filter-tag.svelte";
 import LaneMenu from "../menu/lane-menu.svelte";
-import { withFilter } from "../view/view.ts";
+import { isCard, withFilter } from "../view/view.ts";
 import { hasFigure, type ViewerSignal } from "../view/viewer-signals.ts";
 import type { ViewerState } from "../viewer-state.svelte.ts";
+import LaneHandle from "./lane-handle.svelte";
 import { groupKey, lanePlots, type SignalGroup } from "./lane-plots.ts";
 import LaneRow from "./lane-row.svelte";
 import LineRow from "./line-row.svelte";
@@ -31,7 +35,7 @@ interface Props {
 	signals: readonly ViewerSignal[];
 	/** Height of a plot that is not enlarged. */
 	height: number;
-	/** Whether the lane stays loaded outside the screen, because its events are listed. */
+	/** Whether the lane stays loaded outside the screen, because its events are listed or it shows one number. */
 	isKept: boolean;
 	settings: Snippet<[signal: ViewerSignal, close: () => void]> | undefined;
 }
@@ -76,10 +80,19 @@ function hasNumber({ group, signal }: SignalGroup): boolean {
 	});
 }
 
+/** The heading of a lane without a time axis. The others have one for each plot. */
+const heading = $derived.by(() => {
+	if (!isCard(first.kind)) return undefined;
+	const part = first.kind === "xy" ? undefined : partsOf(first)[0]?.label;
+	return lane.title ?? [...signals.map(({ name }) => name), part].filter(Boolean).join(", ");
+});
+const name = $derived(heading ?? lane.title ?? first.name);
+
 const isFigure = $derived(hasFigure(first.type));
 const filteredSignal = $derived(signals.find(({ filter }) => filter !== null));
 const plots = $derived(lanePlots(parts.some(isPlotted) ? parts.filter(isPlotted) : parts.slice(0, 1)));
 const structureHeight = $derived((isFigure ? 260 : 130) * (lane.isTall ? 2 : 1));
+const { arranging } = $derived(viewer);
 
 const latest = $derived.by(() => {
 	if (!reader?.labels) return undefined;
@@ -106,6 +119,11 @@ function removeFilter(): void {
 	viewer.view.change((all) => withFilter(all, [first.key], null));
 }
 
+function observe(element: HTMLElement): () => void {
+	article = element;
+	return onVisibilityChange(element, (visible) => (isVisible = visible));
+}
+
 function reveal(element: HTMLElement): void {
 	element.scrollIntoView({ block: "center" });
 	untrack(touch);
@@ -118,22 +136,38 @@ function reveal(element: HTMLElement): void {
 	{/each}
 {/if}
 
-<article
-	bind:this={article}
-	class="relative border-b border-line"
-	class:meant={isTargeted}
-	class:bg-plot={isMeasured && !viewer.isWall}
-	aria-label={first.name}
+<LaneCard
+	{heading}
+	width={lane.width}
+	isCompact={isCard(first.kind) && first.kind !== "xy"}
+	isTall={lane.isTall}
+	class={{
+		"lane relative": true,
+		"border-b border-line": !viewer.isDashboard,
+		"bg-plot": isMeasured && !viewer.isWall && !viewer.isDashboard,
+		meant: isTargeted,
+		dragged: arranging.dragged === first.key,
+		target: arranging.target === first.key,
+	}}
+	aria-label={name}
+	data-lane={first.key}
 	aria-busy={isDrawn && signals.some(({ key }) => viewer.readers.get(key)?.isBusy !== false)}
 	data-testid="attribute-{first.attributeId}"
 	onpointerdown={touch}
 	onfocusin={touch}
-	{@attach (element) => onVisibilityChange(element, (visible) => (isVisible = visible))}
+	{@attach observe}
 	{@attach isTargeted && reveal}
 >
 	{#if !viewer.isWall}
+		<LaneHandle
+			{arranging}
+			laneKey={first.key}
+			{name}
+			isOnCard={viewer.isDashboard}
+			openMenu={() => (isMenuOpen = true)}
+		/>
 		<DialogButton
-			label="Actions for {first.name}"
+			label="Actions for {name}"
 			icon={Ellipsis}
 			testid="lane-menu"
 			buttonClass="lane-menu"
@@ -144,8 +178,10 @@ function reveal(element: HTMLElement): void {
 			{/snippet}
 		</DialogButton>
 	{/if}
-	{#if signals.length === 1 && (isFigure || kind === "structure")}
-		<LaneRow height={structureHeight} legend={[]}>
+	{#if isCard(first.kind)}
+		<CardContent {viewer} {lane} {signals} />
+	{:else if signals.length === 1 && (isFigure || kind === "structure")}
+		<LaneRow {viewer} height={structureHeight} legend={[]}>
 			{#snippet header()}
 				<h2>{first.name}</h2>
 				{#if plots.length === 0}
@@ -184,7 +220,7 @@ function reveal(element: HTMLElement): void {
 			<SignalStatus {viewer} signal={first} />
 		</EventRow>
 	{/if}
-	{#each plots as plot, index (plot.key)}
+	{#each isCard(first.kind) ? [] : plots as plot, index (plot.key)}
 		<LineRow
 			{viewer}
 			{plot}
@@ -197,14 +233,23 @@ function reveal(element: HTMLElement): void {
 			{/if}
 		</LineRow>
 	{/each}
-</article>
+</LaneCard>
 
 <style>
-.meant {
+:global(.lane.meant) {
 	outline: 1px solid var(--accent);
 }
 
-article > :global(.lane-menu) {
+:global(.lane.dragged) {
+	opacity: 0.5;
+}
+
+:global(.lane.target:not(.dragged)) {
+	outline: 2px dashed var(--accent);
+	outline-offset: -2px;
+}
+
+:global(.lane > .lane-menu) {
 	position: absolute;
 	top: 2px;
 	left: calc(var(--head-width) - 26px);
@@ -219,12 +264,19 @@ article > :global(.lane-menu) {
 	scroll-margin-block: 130px 160px;
 }
 
-article > :global(.lane-menu:hover) {
+:global(.lane > .lane-menu:hover) {
 	color: var(--text-0);
 }
 
+:global(.lane-grid > .lane > .lane-menu) {
+	inset: 0 0 auto auto;
+	width: var(--touch);
+	height: var(--touch);
+	outline-offset: -4px;
+}
+
 @media (max-width: 760px) {
-	article > :global(.lane-menu) {
+	:global(.lane > .lane-menu) {
 		inset: -9px -8px auto auto;
 		width: var(--touch);
 		height: var(--touch);

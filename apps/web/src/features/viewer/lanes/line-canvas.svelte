@@ -73,8 +73,8 @@ const contents = $derived(
 );
 
 $effect(() => {
-	if (width <= VALUE_AXIS_PX) return;
-	const created = new TrendPlot(host, width, height, JSON.parse(styles));
+	if (width <= VALUE_AXIS_PX * viewer.scale || height === 0) return;
+	const created = new TrendPlot(host, width, height, JSON.parse(styles), viewer.scale);
 	canvas = created;
 	return () => {
 		created.destroy();
@@ -128,7 +128,7 @@ function scaleLogarithmically(data: PanelData): ValueRange | undefined {
 }
 
 function draw(): void {
-	const { backdrop } = viewer;
+	const backdrop = viewer.backdropOf(width);
 	const lines = plot.lines.map(({ component, group }, index) => ({
 		component,
 		shown: group.shown,
@@ -136,12 +136,12 @@ function draw(): void {
 	}));
 	const data = panelData(lines, {
 		...backdrop.window,
-		pixelMs: viewer.axis.windowMs / (width - VALUE_AXIS_PX),
+		pixelMs: viewer.axis.windowMs / (width - VALUE_AXIS_PX * viewer.scale),
 	});
 	const axes = plot.units.map((unit, axis) => ({ unit, range: scale(data, axis), isLog: false }));
 	isEmpty = data.gaps.length === 0 && axes.every(({ range }) => range === undefined);
 	if (lane?.isLog) axes[0] = { unit: axes[0]!.unit, range: scaleLogarithmically(data), isLog: true };
-	canvas?.show({ axes, backdrop, data, alarmLimits });
+	canvas?.show({ axes, backdrop, data, alarmLimits, isBold: viewer.isDashboard });
 	trendProbe(label, { ...backdrop.window, data, alarmLimits, range: axes[0]?.range });
 }
 </script>

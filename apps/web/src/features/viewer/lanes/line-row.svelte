@@ -6,6 +6,7 @@ import { decimalsInView, readingText } from "../../../charts/trend/value-scale.t
 import { toShown } from "../../../text/shown-unit.ts";
 import { word } from "../../../text/word.ts";
 import OnDemand from "../../../ui/on-demand.svelte";
+import { alarmLines } from "../cards/card-reading.ts";
 import type { ViewerState } from "../viewer-state.svelte.ts";
 import { groupKey, type LaneLine, type LanePlot, readingDecimals } from "./lane-plots.ts";
 import LaneRow from "./lane-row.svelte";
@@ -45,19 +46,19 @@ function limit(ofLane: number | null | undefined, ofSignal: number | null | unde
 const isScalable = $derived(lane !== undefined && !lane.isLog && signal.kind === null && !viewer.isWall);
 const scale = (factor: number): void => viewer.scales.scale(signal.key, factor);
 
-/** The limits of the user's alarms. They apply to raw values, and an overlay could not show whose they are. */
-const alarmLimits = $derived.by(() => {
-	if (plot.title === "" || signal.filter !== null || signal.type.fields.length > 1) return [];
-	const own = viewer.thresholds.all?.filter(
-		({ attribute_id, converted_limits, sensor_id }) =>
-			sensor_id === signal.sensorId && attribute_id === signal.attributeId && !converted_limits,
-	);
-	const limits = own?.flatMap(({ above, below }) => [above ?? [], below ?? []].flat()) ?? [];
-	return limits.map((stored) => toShown(group.shown, stored));
-});
+/** An overlay could not show whose alarms the lines are. */
+const alarmLimits = $derived(
+	plot.title === "" ? [] : alarmLines(viewer, { group, signal }).map(({ value }) => value),
+);
+
+const isOverdue = ({ signal: { key } }: LaneLine): boolean =>
+	viewer.isDashboard && viewer.readers.get(key)?.lastKnown?.isOverdue === true;
 
 function valueText(line: LaneLine): string {
-	const reading = viewer.readers.get(line.signal.key)?.reading;
+	const reader = viewer.readers.get(line.signal.key);
+	// On a dashboard, an overdue value keeps its place.
+	const kept = isOverdue(line) ? { values: reader!.lastKnown!.values, isExact: true } : undefined;
+	const reading = reader?.reading ?? kept;
 	const value = toShown(line.group.shown, reading?.values[line.component] ?? Number.NaN);
 	if (!reading || Number.isNaN(value)) return "—";
 	// The last value of a slow signal can be older than the window.
@@ -88,31 +89,30 @@ function step(timeMs: number, direction: 1 | -1): number | undefined {
 }
 </script>
 
-<LaneRow {height} {legend}>
+<LaneRow {viewer} {height} {legend}>
 	{#snippet header()}
 		{#if plot.title}
 			<h2 title={plot.title}>{plot.title}</h2>
+		{:else if lane?.title}
+			<h2 title={lane.title}>{lane.title}</h2>
 		{/if}
 		{#if plot.title && plot.lines.length === 1}
-			<p class="truncate" data-testid="panel-value">
+			<p class="truncate" class:text-stale={isOverdue(plot.lines[0]!)} data-testid="panel-value">
 				<b>{values[0]}</b> <small class="text-caption">{plot.units[0]}</small>
 			</p>
 		{:else}
-			<ul class="grid gap-x-3 min-w-0 phone:flex phone:flex-wrap" class:overlay={plot.title === ""}>
+			<ul
+				class="grid gap-x-3 min-w-0 flex-wrap phone:flex"
+				class:on-card={viewer.isDashboard}
+				class:overlay={plot.title === "" && !viewer.isDashboard}
+			>
 				{#each plot.lines as line, index (index)}
 					<li data-testid="compared">
 						<svg viewBox="0 0 20 4" aria-hidden="true">
-							<line
-								x1="0"
-								y1="2"
-								x2="20"
-								y2="2"
-								stroke="var({line.token})"
-								stroke-dasharray={line.dash.join(" ")}
-							/>
+							<path d="M0 2H20" stroke="var({line.token})" stroke-dasharray={line.dash.join(" ")} />
 						</svg>
 						<span class="text-soft wrap-anywhere overflow-hidden text-ellipsis">{line.name}</span>
-						<span class="value" data-testid="panel-value"
+						<span class="value" class:text-stale={isOverdue(line)} data-testid="panel-value"
 							><b>{values[index]}</b> <small class="text-caption">{plot.units[line.axis]}</small></span
 						>
 						{#if plot.title === "" && line.signal !== plot.lines[index + 1]?.signal}
@@ -169,6 +169,16 @@ li {
 	font-size: var(--name-size);
 }
 
+ul.on-card {
+	display: flex;
+	column-gap: 1em;
+}
+
+.on-card li {
+	align-items: baseline;
+	gap: 0.3em;
+}
+
 .overlay li {
 	display: block;
 	white-space: normal;
@@ -176,6 +186,7 @@ li {
 
 svg {
 	flex: none;
+	align-self: center;
 	display: inline;
 	width: 20px;
 	height: 4px;

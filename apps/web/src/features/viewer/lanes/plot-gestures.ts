@@ -1,5 +1,4 @@
 import type { Attachment } from "svelte/attachments";
-import { VALUE_AXIS_PX } from "../../../charts/trend/plot-canvas.ts";
 import type { TrendAxis } from "../../../charts/trend/trend-axis.svelte.ts";
 
 /** A pointer that moves less than this between press and release is a click. */
@@ -32,11 +31,14 @@ export function plotGestures(axis: TrendAxis): Attachment<HTMLElement> {
 
 		const plotOf = ({ target }: Event): Element | null =>
 			target instanceof Element ? target.closest("[data-plot]") : null;
-		const pixelMs = (): number => axis.windowMs / axis.widthPx;
+		/** The plots of a dashboard differ in width. */
+		const areaOf = (plot: Element): DOMRect =>
+			plot.querySelector(":scope > [data-time-area]")!.getBoundingClientRect();
+		const pixelMs = (plot: Element): number => axis.windowMs / areaOf(plot).width;
 
 		function timeAt(plot: Element, clientX: number): number {
-			const x = clientX - plot.getBoundingClientRect().left - VALUE_AXIS_PX;
-			const timeMs = axis.window.fromMs + Math.min(axis.widthPx, Math.max(0, x)) * pixelMs();
+			const { left, width } = areaOf(plot);
+			const timeMs = axis.window.fromMs + Math.min(1, Math.max(0, (clientX - left) / width)) * axis.windowMs;
 			// Statistics must belong to exactly the times that are shown with them.
 			return axis.windowMs >= WHOLE_MS_WINDOW ? Math.round(timeMs) : timeMs;
 		}
@@ -70,7 +72,7 @@ export function plotGestures(axis: TrendAxis): Attachment<HTMLElement> {
 			pointers.set(pointerId, clientX);
 			axis.point(undefined);
 			if (gesture.kind === "select") axis.select(gesture.anchorMs, timeAt(plot, clientX));
-			else if (gesture.kind === "pan") axis.pan((before - clientX) * pixelMs());
+			else if (gesture.kind === "pan") axis.pan((before - clientX) * pixelMs(plot));
 			else pinch(plot, pointerId, before, clientX);
 		}
 
@@ -94,7 +96,7 @@ export function plotGestures(axis: TrendAxis): Attachment<HTMLElement> {
 			const doublings = Math.min(0.5, Math.max(-0.5, (event.deltaY * unitPx) / WHEEL_DOUBLING_PX));
 			const isSideways = event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY);
 			if (event.ctrlKey || event.metaKey) axis.zoom(2 ** doublings, timeAt(plot, event.clientX));
-			else if (isSideways) axis.pan((event.deltaX || event.deltaY) * unitPx * pixelMs());
+			else if (isSideways) axis.pan((event.deltaX || event.deltaY) * unitPx * pixelMs(plot));
 			else return;
 			event.preventDefault();
 		}

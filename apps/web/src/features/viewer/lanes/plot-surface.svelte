@@ -70,7 +70,7 @@ function onkeydown(event: KeyboardEvent): void {
 		{onkeydown}
 	>
 		{@render children()}
-		<div class="time-area overflow-hidden pointer-events-none">
+		<div class="time-area overflow-hidden pointer-events-none" data-time-area>
 			{#if axis.selected}
 				<div
 					class="band"

@@ -1,8 +1,15 @@
+import { DEFAULT_OVERDUE_MS, overdueAfterMs } from "@sensocto/protocol";
 import { untrack } from "svelte";
 import { isSlow } from "../../../charts/readout/slow-signal.ts";
-import { payloadNumber, type TileFacts, tileFacts } from "../../../charts/readout/tile-facts.ts";
+import {
+	lineIntervalMs,
+	payloadNumber,
+	type TileFacts,
+	tileFacts,
+} from "../../../charts/readout/tile-facts.ts";
 import { AttributeTrack } from "../../../charts/trend/data/attribute-track.svelte.ts";
 import { EventTrack } from "../../../charts/trend/data/event-track.svelte.ts";
+import { heldUntil } from "../../../charts/trend/data/held-value.ts";
 import { isRecording } from "../../../charts/trend/data/is-recording.ts";
 import { shifted } from "../../../charts/trend/data/live-segment.ts";
 import type { SignalEvent } from "../../../charts/trend/data/signal-event.ts";
@@ -13,6 +20,7 @@ import type { TrendAxis } from "../../../charts/trend/trend-axis.svelte.ts";
 import { pulse } from "../../../stores/pulse.svelte.ts";
 import { session } from "../../../stores/session.svelte.ts";
 import { delivery } from "../../../stores/streams/delivery.svelte.ts";
+import { expectedMs } from "../../../stores/streams/freshness.ts";
 import { SendingWindow } from "../../../tiles/sending-window.ts";
 import { onAxis } from "../events/event-search.ts";
 import type { Timeline } from "../time/timeline.svelte.ts";
@@ -24,6 +32,15 @@ interface Reading {
 	readonly timeMs?: number;
 	readonly values: readonly number[];
 	readonly isExact: boolean;
+}
+
+/** The last value that a signal had at a time. */
+interface LastKnown {
+	readonly values: readonly number[];
+	/** The name of a state or an event. */
+	readonly text?: string | undefined;
+	readonly ageMs: number | undefined;
+	readonly isOverdue: boolean;
 }
 
 /** Loads one signal for the window, and reads it in the time of the axis. Create it during component initialisation. */
@@ -76,15 +93,20 @@ export class SignalReader {
 	/** The sample at `timeMs`. While live, it is the latest one, unless that is too old. */
 	readonly reading: Reading | undefined = $derived.by(() => {
 		this.version;
-		if (this.#axis.cursorMs !== undefined || !this.#axis.live) return this.#sampleAt(this.timeMs);
-		const { attribute, filter, type } = this.#signal();
+		if (!this.#isPresent) return this.#sampleAt(this.timeMs);
 		const isCurrent = this.facts?.state === "live" || (this.facts?.value.text ?? "—") !== "—";
-		if (!isCurrent) return undefined;
-		if (filter !== null) return this.#newestFiltered();
-		const { buffer } = this.track;
-		const latest = (index: number): number =>
-			buffer.length > 0 ? buffer.latest(index) : payloadNumber(type, attribute.last_value?.payload, index);
-		return { values: type.fields.map((_, index) => latest(index)), isExact: true };
+		return isCurrent ? this.#newest() : undefined;
+	});
+
+	/** Like `reading`, but a value stays however old it is. */
+	readonly lastKnown: LastKnown | undefined = $derived.by(() => {
+		this.version;
+		if (!this.#isPresent)
+			return this.labels ? this.#labelAt(this.timeMs - this.shiftMs) : this.#valueAt(this.timeMs);
+		const ageMs = this.facts?.ageMs;
+		const isOverdue = ageMs !== undefined && this.#isOverdue(ageMs);
+		const text = this.labels && (this.events.at(-1)?.text ?? this.facts?.value.text);
+		return { values: this.#newest()?.values ?? [], text, ageMs, isOverdue };
 	});
 
 	constructor(signal: () => ViewerSignal, axis: TrendAxis, timeline: Timeline) {
@@ -94,7 +116,7 @@ export class SignalReader {
 		const { attribute, filter, groups, kind, sensor, sensorId } = signal();
 		this.track =
 			groups.length > 0
-				? new AttributeTrack(sensor, attribute, axis.windowMs, filter)
+				? new AttributeTrack(sensor, attribute, axis.windowMs, filter, kind === "xy")
 				: new EventTrack(sensor, attribute, kind === "events" || kind === "states" ? kind : undefined);
 		$effect(() => () => this.track.close());
 		$effect(() => {
@@ -138,9 +160,61 @@ export class SignalReader {
 		return this.samples?.segments().map((segment) => shifted(segment, -this.shiftMs)) ?? [];
 	}
 
-	#newestFiltered(): Reading | undefined {
-		const sample = this.samples?.newest();
-		return sample && { values: sample.values, isExact: sample.isExact };
+	get #isPresent(): boolean {
+		return this.#axis.live && this.#axis.cursorMs === undefined;
+	}
+
+	#newest(): Reading | undefined {
+		const { attribute, filter, type } = this.#signal();
+		if (filter !== null) {
+			const sample = this.samples?.newest();
+			return sample && { values: sample.values, isExact: sample.isExact };
+		}
+		const { buffer } = this.track;
+		const latest = (index: number): number =>
+			buffer.length > 0 ? buffer.latest(index) : payloadNumber(type, attribute.last_value?.payload, index);
+		return { values: type.fields.map((_, index) => latest(index)), isExact: true };
+	}
+
+	/** Applies the rule of the alarms. A signal that reports only changes is overdue when its sensor is gone. */
+	#isOverdue(ageMs: number): boolean {
+		const signal = this.#signal();
+		const { sensor } = signal;
+		const usualMs = expectedMs({
+			intervalMs: lineIntervalMs(signal),
+			windowMs: Math.max(sensor.window_ms, delivery.notice.interval_ms),
+		});
+		const silenceMs = this.labels ? Number.POSITIVE_INFINITY : (this.samples?.usualSilenceMs ?? 0);
+		if (ageMs > Math.max(silenceMs, overdueAfterMs(usualMs, null))) return true;
+		if (!this.labels && !this.samples?.isStepped) return false;
+		const nowMs = session.serverNow();
+		const knownUntilMs = session.state === "open" ? heldUntil(sensor) : nowMs - ageMs;
+		const isSilent = Math.min(ageMs, nowMs - (sensor.last_seen_at ?? 0)) > DEFAULT_OVERDUE_MS;
+		return isSilent || nowMs - knownUntilMs > overdueAfterMs(0, null);
+	}
+
+	/** In a gap, this is the sample before it. */
+	#valueAt(timeMs: number): LastKnown | undefined {
+		if (this.reading) return { values: this.reading.values, ageMs: undefined, isOverdue: false };
+		const segments = this.samples?.segments() ?? [];
+		const beforeMs = stepSample(segments, timeMs, -1);
+		const sample = beforeMs === undefined ? undefined : this.samples?.sampleAt(beforeMs);
+		if (sample === undefined) return undefined;
+		const ageMs = timeMs - sample.timeMs;
+		return {
+			values: sample.values,
+			ageMs,
+			isOverdue: ageMs > overdueAfterMs(lineIntervalMs(this.#signal()), null),
+		};
+	}
+
+	#labelAt(timeMs: number): LastKnown | undefined {
+		const event = this.events.findLast(({ atMs }) => atMs <= timeMs);
+		if (event === undefined) return undefined;
+		const { atMs, text, untilMs } = event;
+		const isOverdue = this.labels?.kind === "states" && untilMs !== null && untilMs < timeMs;
+		const ageMs = timeMs - (untilMs ?? atMs);
+		return { values: [], text, ageMs: ageMs > 0 ? ageMs : undefined, isOverdue };
 	}
 
 	/** A signal has no value before its first sample, however near that is. */

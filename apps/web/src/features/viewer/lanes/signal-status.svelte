@@ -1,4 +1,5 @@
 <script lang="ts">
+import ReadingStatus from "../../../charts/dashboard/reading-status.svelte";
 import { unknownReason } from "../../../charts/readout/unknown-reason.ts";
 import { fieldText } from "../../../charts/readout/value-text.ts";
 import { missingInputText } from "../../../charts/trend/data/missing-inputs.ts";
@@ -46,6 +47,10 @@ const states = $derived(
 <span class="signal-status cluster gap-x-1.5 text-caption" data-testid="signal-status">
 	{#if reason}
 		<span>{reason}</span>
+	{:else if viewer.isDashboard}
+		{#if reader?.lastKnown?.isOverdue}
+			<ReadingStatus reading={{ ...reader.lastKnown, value: Number.NaN, decimals: 0, unit: "" }} />
+		{/if}
 	{:else if facts && (facts.state !== "live" || (facts.ageMs ?? 0) > OLD_MS)}
 		<StateMark state={facts.state} text={session.state === "open" ? undefined : "no connection"} />
 		{#if facts.ageMs !== undefined}

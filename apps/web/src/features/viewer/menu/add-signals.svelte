@@ -16,11 +16,11 @@ const MAX_SHOWN = 60;
 let search = $state("");
 
 const types = $derived(new Set([...view.signals.values()].map(({ attribute }) => attribute.attribute_type)));
-const free = $derived(VIEW_LIMITS.signals - view.ids.length);
+const free = $derived(VIEW_LIMITS.signals - view.size);
 /** The signals that are not shown. The hidden ones of the page's own sensor come first. */
 const others = $derived(
 	signalChoices([...new Set([...view.sensors, ...directory.sensors])], search, types)
-		.filter(({ key }) => !view.signals.has(key))
+		.filter(({ key }) => !view.shownKeys.has(key))
 		.sort((a, b) => Number(b.sensorId === view.ownId) - Number(a.sensorId === view.ownId)),
 );
 /** The other signals of the one type that is being compared, as many as have distinct colours. */

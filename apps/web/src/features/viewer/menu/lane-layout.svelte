@@ -1,12 +1,11 @@
 <script lang="ts">
-import type { Lane } from "@sensocto/protocol";
+import { type Lane, plainKey, VIEW_LIMITS } from "@sensocto/protocol";
 import { MAX_SIGNALS } from "../../../charts/compare/compare-query.ts";
 import { asTyped, fromTyped } from "../../../text/shown-unit.ts";
-import { word } from "../../../text/word.ts";
 import Problem from "../../../ui/problem.svelte";
 import { type LanePlot, MAX_UNITS, unitsOf } from "../lanes/lane-plots.ts";
-import { changed, moved, overlaid, separated, without } from "../view/view.ts";
-import { kindsOf, type ViewerSignal } from "../view/viewer-signals.ts";
+import { changed, duplicated, moved, overlaid, separated, without } from "../view/view.ts";
+import type { ViewerSignal } from "../view/viewer-signals.ts";
 import type { ViewerState } from "../viewer-state.svelte.ts";
 
 interface Props {
@@ -19,8 +18,6 @@ interface Props {
 
 const { viewer, lane, signal, plots, close }: Props = $props();
 
-const KIND_NAMES = { spectrogram: "Spectrogram", events: "Events", states: "States" } as const;
-
 /** The axis of a spectrogram. */
 const HERTZ = { unit: "Hz", scale: 1, offset: 0 };
 
@@ -30,13 +27,13 @@ const key = $derived(signal.key);
 const lanes = $derived(viewer.view.lanes);
 const position = $derived(lanes.findIndex(({ signals }) => signals.includes(key)));
 const shown = $derived(signal.kind === "spectrogram" ? HERTZ : plots[0]?.lines[0]?.group.shown);
-const kinds = $derived(lane.signals.length === 1 ? kindsOf(signal) : []);
 
 /** The signals that fit into this lane. */
 const fitting = $derived.by(() => {
 	if (plots.length === 0 || signal.kind !== null || lane.signals.length >= MAX_SIGNALS) return [];
 	const groups = viewer.signalsOf(lane.signals).flatMap((each) => each.groups);
-	const others = viewer.plotted.filter((other) => !lane.signals.includes(other.key));
+	const own = lane.signals.map(plainKey);
+	const others = viewer.plotted.filter((other) => other.kind !== "xy" && !own.includes(plainKey(other.key)));
 	return others.filter((other) => unitsOf([...groups, ...other.groups]).length <= MAX_UNITS);
 });
 
@@ -46,6 +43,11 @@ const candidates = $derived(fitting.filter(({ filter }) => filter === signal.fil
 function apply(change: (all: readonly Lane[]) => readonly Lane[]): void {
 	viewer.view.change(change);
 	close();
+}
+
+/** One axis of XY is of no use without the other. */
+function hide(): void {
+	apply((all) => (signal.kind === "xy" ? lane.signals : [key]).reduce<readonly Lane[]>(without, all));
 }
 
 /** Returns the fields of a form that is handled here instead of being sent. */
@@ -69,12 +71,10 @@ function setScale(event: SubmitEvent): void {
 	const span = event.submitter === null && (low ?? high) === null ? lane.span : null;
 	if (signal.kind === "spectrogram") apply((all) => changed(all, key, { highHz: high }));
 	else if (low !== null && high !== null && low >= high) problem = "The maximum must be above the minimum.";
-	else apply((all) => changed(all, key, { low, high, span, isLog: fields.has("log") }));
-}
-
-function setKind(name: string): void {
-	const kind = kinds.find((each) => each === name) ?? null;
-	apply((all) => changed(all, key, { kind }));
+	else
+		apply((all) =>
+			changed(all, key, { low, high, span, isLog: signal.kind === null ? fields.has("log") : lane.isLog }),
+		);
 }
 </script>
 
@@ -98,21 +98,10 @@ function setKind(name: string): void {
 	</label>
 {/snippet}
 
-{#if kinds.length > 0}
-	<label class="field">
-		<span class="text-caption">Show as</span>
-		<select class="select" bind:value={() => signal.kind ?? "", setKind}>
-			<option value="">Lines</option>
-			{#each kinds as kind (kind)}
-				<option value={kind}>{word(KIND_NAMES[kind])}</option>
-			{/each}
-		</select>
-	</label>
-{/if}
 <details>
 	<summary>Scale and position</summary>
 	<div class="grid gap-2">
-		{#if shown}
+		{#if shown && signal.kind !== "value"}
 			<form onsubmit={setScale}>
 				{#if signal.kind === null}
 					<label class="hstack gap-2 phone:touch-target">
@@ -127,7 +116,7 @@ function setKind(name: string): void {
 					</label>
 				{/if}
 				<div class="grid grid-cols-2 items-end gap-1.5">
-					{#if signal.kind === null}
+					{#if signal.kind !== "spectrogram"}
 						{@render limit("low", "Minimum", lane.low)}
 					{/if}
 					{@render limit("high", "Maximum", signal.kind === "spectrogram" ? lane.highHz : lane.high)}
@@ -144,20 +133,18 @@ function setKind(name: string): void {
 			>
 				{lane.isTall ? "Normal height" : "Enlarge"}
 			</button>
-			{#if viewer.view.ids.length > 1 || viewer.view.ownId === undefined}
-				<button
-					type="button"
-					class="btn"
-					data-testid="lane-hide"
-					onclick={() => apply((all) => without(all, key))}
-				>
-					Hide
-				</button>
+			{#if viewer.view.size > 1 || (viewer.view.ownId === undefined && viewer.view.saved === undefined)}
+				<button type="button" class="btn" data-testid="lane-hide" onclick={hide}>Hide</button>
 			{/if}
 			{@render mover(lanes[position - 1]?.signals[0], "Move up")}
 			{@render mover(lanes[position + 1]?.signals[0], "Move down")}
 			{@render mover(position > 1 ? lanes[0]?.signals[0] : undefined, "Move to the top")}
-			{#if lane.signals.length > 1}
+			{#if viewer.view.size + lane.signals.length <= VIEW_LIMITS.signals}
+				<button type="button" class="btn" onclick={() => apply((all) => duplicated(all, key))}>
+					Duplicate
+				</button>
+			{/if}
+			{#if lane.signals.length > 1 && signal.kind === null}
 				<button type="button" class="btn" onclick={() => apply((all) => separated(all, key))}>
 					Move to its own lane
 				</button>

@@ -1,7 +1,7 @@
 <script lang="ts">
 import ChevronDown from "@lucide/svelte/icons/chevron-down";
 import ChevronUp from "@lucide/svelte/icons/chevron-up";
-import { type Lane, laneOf, signalKey, VIEW_LIMITS } from "@sensocto/protocol";
+import { type Lane, laneOf, plainKey, signalKey, VIEW_LIMITS } from "@sensocto/protocol";
 import { tick, untrack } from "svelte";
 import { type PanelGroup, panelGroups } from "../../../charts/trend/panel-groups.ts";
 import type { ShownView } from "../view/shown-view.svelte.ts";
@@ -31,16 +31,16 @@ function rowsOfView(): Row[] {
 		attributes.map(({ attribute_id }) => ({ sensorId: sensor_id, attributeId: attribute_id })),
 	);
 	const signals = viewerSignals(ids, view.sensors, () => "--accent");
-	const others = ids.map(signalKey).filter((key) => !view.signals.has(key));
+	const others = ids.map(signalKey).filter((key) => !view.shownKeys.has(key));
 	return [...view.lanes, ...others.map((key) => laneOf(key))].map((lane, index) => {
-		const { attribute, type } = signals.get(lane.signals[0]!)!;
+		const { attribute, type } = signals.get(plainKey(lane.signals[0]!))!;
 		const components = panelGroups(type, attribute.unit).flatMap(({ components: own, title }) =>
 			own.map(({ index: component, label }) => ({
 				index: component,
 				label: own.length > 1 ? `${title} ${label}`.trim() : label,
 			})),
 		);
-		const name = lane.signals.map((key) => signals.get(key)?.name).join(", ");
+		const name = lane.title ?? lane.signals.map((key) => signals.get(plainKey(key))?.name).join(", ");
 		return { lane, name, components, isShown: index < view.lanes.length, hidden: [...lane.hidden] };
 	});
 }

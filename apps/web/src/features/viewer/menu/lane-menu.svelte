@@ -17,6 +17,7 @@ import type { LanePlot } from "../lanes/lane-plots.ts";
 import { isFilterable, type ViewerSignal } from "../view/viewer-signals.ts";
 import type { ViewerState } from "../viewer-state.svelte.ts";
 import LaneLayout from "./lane-layout.svelte";
+import LaneLook from "./lane-look.svelte";
 import RawInspector from "./raw-inspector.svelte";
 
 interface Props {
@@ -132,6 +133,7 @@ async function save(): Promise<void> {
 			{/if}
 			{@render opener("alarm", "Alarm", "lane-alarm")}
 		</div>
+		<LaneLook {viewer} {lane} {signals} {close} />
 		<LaneLayout {viewer} {lane} {signal} {plots} {close} />
 		<details>
 			<summary>Analysis and data</summary>

@@ -1,4 +1,6 @@
 <script lang="ts">
+import TimeLabels from "../../../charts/dashboard/time-labels.svelte";
+import { windowText } from "../../../charts/trend/time-text.ts";
 import { addClockToHistory } from "../../../stores/clock/clock-url.svelte.ts";
 import { router } from "../../../stores/navigation/router.svelte.ts";
 import { dateText } from "../../../text/date-text.ts";
@@ -14,9 +16,6 @@ const MODE_LABELS: Record<TimeMode, string> = {
 	aligned: "Align the starts",
 	clock: "Time of day",
 };
-
-/** A label that is closer to the right edge would be cut off. */
-const EDGE_PX = 28;
 
 const { axis, timeline } = $derived(viewer);
 const xOf = (timeMs: number): number => axis.shareOf(timeMs) * axis.widthPx;
@@ -34,23 +33,26 @@ function choose(mode: TimeMode): void {
 <div
 	class="foot viewer-row"
 	class:wall={viewer.isWall}
+	class:quiet={viewer.isDashboard && (axis.live || viewer.isWall)}
+	style:--scale={viewer.scale}
 	class:lifted={axis.selected}
 	style:--panel-height="{viewer.panelPx}px"
 >
-	<p class="self-center pl-2.5 text-caption phone:hidden">
+	<p class="self-center pl-2.5 text-caption phone:hidden" class:invisible={viewer.isDashboard}>
 		{timeline.mode === "clock" ? dateText(axis.window.fromMs) : ""}
 	</p>
-	<div class="relative h-6 overflow-hidden text-caption" data-testid="time-axis">
+	<div class="relative h-[calc(24px*var(--scale))] overflow-hidden text-caption" data-testid="time-axis">
 		<div class="time-area" bind:clientWidth={axis.widthPx}>
-			{#each viewer.ticks.filter(({ atMs }) => xOf(atMs) < axis.widthPx - EDGE_PX) as {
-				atMs,
-				text,
-			}, index (index)}
-				<span class="tick" style:translate="calc({Math.round(xOf(atMs))}px - 50%)" aria-hidden="true"
-					>{text}</span
+			{#if !viewer.isDashboard}
+				<TimeLabels ticks={viewer.ticks} {...axis.window} widthPx={axis.widthPx} />
+			{:else if axis.live}
+				<span class="period">Last {windowText(axis.windowMs)}</span>
+			{:else}
+				<span class="period"
+					>{timeline.text(axis.window.fromMs, 1_000)} – {timeline.text(axis.window.toMs, 1_000)}</span
 				>
-			{/each}
-			{#if axis.cursorMs !== undefined}
+			{/if}
+			{#if axis.cursorMs !== undefined && !viewer.isDashboard}
 				<span
 					class="tick cursor"
 					style:translate="clamp(-40px, {xOf(axis.cursorMs)}px - 50%, {axis.widthPx}px - 100%)"
@@ -93,6 +95,19 @@ function choose(mode: TimeMode): void {
 	position: absolute;
 	top: 3px;
 	white-space: nowrap;
+}
+
+.period {
+	font-size: calc(12px * var(--scale));
+	position: absolute;
+	top: 5px;
+	right: 4px;
+	white-space: nowrap;
+}
+
+/* The cards have their own axes, so only the strip of all data needs to stay in view. */
+.foot.quiet {
+	position: static;
 }
 
 .cursor {

@@ -6,6 +6,7 @@ import ZoomIn from "@lucide/svelte/icons/zoom-in";
 import ZoomOut from "@lucide/svelte/icons/zoom-out";
 import ReplayControl from "../../../charts/replay-control.svelte";
 import TimeRangeDialog from "../../../charts/trend/time-range-dialog.svelte";
+import { windowText } from "../../../charts/trend/time-text.ts";
 import { TREND_WINDOWS } from "../../../charts/trend/trend-window.ts";
 import { addClockToHistory } from "../../../stores/clock/clock-url.svelte.ts";
 import { viewClock } from "../../../stores/clock/view-clock.svelte.ts";
@@ -21,7 +22,6 @@ const showsAll = $derived(isRecorded && whole !== undefined && axis.covers(whole
 const presets = $derived(
 	TREND_WINDOWS.filter((ms) => !isRecorded || !whole || ms < whole.toMs - whole.fromMs),
 );
-const windowText = (ms: number): string => (duration(ms) === "1 d" ? "24 h" : duration(ms));
 
 /** A recording keeps its marked time or its left edge, and a live sensor its right edge. */
 function setWindow(ms: number): void {
@@ -29,6 +29,12 @@ function setWindow(ms: number): void {
 	addClockToHistory();
 	if (isRecorded) axis.moveTo({ fromMs, toMs: fromMs + ms });
 	else viewClock.showWindow(ms);
+}
+
+/** A tap leaves the cursor behind, and the lanes would go on showing its time. */
+function goLive(): void {
+	axis.point(undefined);
+	viewClock.goLive();
 }
 
 function showAll(): void {
@@ -54,7 +60,7 @@ function rewind(): void {
 			aria-pressed={axis.live}
 			title="Follow the newest values (space)"
 			data-testid="time-live"
-			onclick={() => viewClock.goLive()}
+			onclick={goLive}
 		>
 			<span aria-hidden="true">●</span>
 			Live

@@ -1,4 +1,4 @@
-import { DAY_MS } from "@sensocto/protocol";
+import { DAY_MS, type TIME_MODES } from "@sensocto/protocol";
 import { untrack } from "svelte";
 import { SvelteMap } from "svelte/reactivity";
 import { readExtent } from "../../../api/history-api.ts";
@@ -13,8 +13,8 @@ import { router } from "../../../stores/navigation/router.svelte.ts";
 import { session } from "../../../stores/session.svelte.ts";
 import type { ShownView } from "../view/shown-view.svelte.ts";
 
-/** The axis shows the time of day, the time since the earliest start, or each recording from its own start. */
-export type TimeMode = "clock" | "elapsed" | "aligned";
+/** One of {@link TIME_MODES}. */
+export type TimeMode = (typeof TIME_MODES)[number];
 
 /** A longer recording is a log, which people read by its dates. */
 const MAX_ELAPSED_MS = 3 * DAY_MS;
@@ -61,7 +61,8 @@ export class Timeline {
 	readonly mode: TimeMode = $derived.by(() => {
 		const isShort = this.#ranges.every(({ toMs }) => toMs - this.#startMs <= MAX_ELAPSED_MS);
 		const suited = this.isRecorded && isShort ? "elapsed" : "clock";
-		return this.modes.find((mode) => mode === router.query.get("time")) ?? suited;
+		const wanted = router.query.get("time") ?? this.#view.saved?.time;
+		return this.modes.find((mode) => mode === wanted) ?? suited;
 	});
 
 	/** The time that the axis calls 0:00; undefined if it shows the time of day. */

@@ -1,40 +1,39 @@
 import {
 	filterSignals,
+	fromViewLane,
 	isDescription,
 	type Lane,
 	laneOf,
+	plainKey,
 	readLanes,
+	readSignalKey,
 	type SensorSummary,
 	type SignalId,
 	signalKey,
+	type ViewContent,
 	writeLanes,
 } from "@sensocto/protocol";
 import { readSignals } from "../../../charts/compare/compare-query.ts";
 import { NamedSensors } from "../../../stores/named-sensors.svelte.ts";
 import { router } from "../../../stores/navigation/router.svelte.ts";
 import { viewColors } from "../../../tiles/view-colors.ts";
-import { grouped } from "./view.ts";
+import { grouped, numbered } from "./view.ts";
 import { orderedAttributes, type ViewerSignal, viewerSignals } from "./viewer-signals.ts";
 
 /** The view in the URL, with the signals that it names. Must be created during component initialisation. */
 export class ShownView {
 	/** The sensor whose page this is; undefined in Compare. */
 	readonly ownId: string | undefined;
+	readonly #saved: () => ViewContent | undefined;
+	/** The keys of the signals after the last change. */
+	#keys: readonly string[] = [];
 	readonly #colorOf = viewColors();
 
 	// Directory records and the URL change several times per second. Deriving strings first stops that here.
 	readonly #lanesParam = $derived(router.query.get("lanes"));
 	readonly #signalsParam = $derived(router.query.get("signals"));
 	readonly #isByUnit = $derived(router.query.get("axis") === "one");
-	readonly #named: readonly Lane[] = $derived.by(() => {
-		const seen = new Set<string>();
-		const lanes = filterSignals(
-			readLanes(this.#lanesParam, this.ownId),
-			(key) => !seen.has(key) && !!seen.add(key),
-		);
-		if (lanes.length > 0 || this.ownId !== undefined) return lanes;
-		return readSignals(this.#signalsParam).map((id) => laneOf(signalKey(id)));
-	});
+	readonly #named: readonly Lane[] = $derived.by(() => numbered(this.#read(), this.#keys));
 	readonly #sensors = new NamedSensors(() =>
 		[this.ownId ?? [], idsOf(this.#named).map(({ sensorId }) => sensorId)].flat(),
 	);
@@ -52,16 +51,23 @@ export class ShownView {
 		return keys.map((key) => laneOf(key));
 	});
 
-	/** All signals of the view, including those that are unavailable. */
+	/** The number of signals that counts towards the limit. */
+	readonly size: number = $derived(this.#requested.flatMap(({ signals }) => signals).length);
+
+	/** All signals of the view, each once, including those that are unavailable. */
 	readonly ids: readonly SignalId[] = $derived(idsOf(this.#requested));
 
+	/** The available signals by key. One that is in several lanes has a key for each; see `numbered`. */
 	readonly signals: ReadonlyMap<string, ViewerSignal> = $derived(
 		viewerSignals(this.ids, this.sensors, this.#colorOf, lanesByKey(this.#requested)),
 	);
 
+	/** The plain keys of the available signals. */
+	readonly shownKeys: ReadonlySet<string> = $derived(new Set([...this.signals.keys()].map(plainKey)));
+
 	/** The signals that were deleted, or that the user may not see. */
 	readonly missing: readonly SignalId[] = $derived(
-		this.ids.filter((id) => !this.signals.has(signalKey(id)) && this.find(id.sensorId) !== undefined),
+		this.ids.filter((id) => !this.shownKeys.has(signalKey(id)) && this.find(id.sensorId) !== undefined),
 	);
 
 	readonly #arranged: readonly Lane[] = $derived(this.#isByUnit ? this.byUnit() : this.#requested);
@@ -74,8 +80,20 @@ export class ShownView {
 		}),
 	);
 
-	constructor(ownId: string | undefined) {
+	/** @param saved returns the view whose lanes and time range apply unless the URL has others */
+	constructor(ownId: string | undefined, saved: () => ViewContent | undefined) {
 		this.ownId = ownId;
+		this.#saved = saved;
+	}
+
+	/** The saved view that is shown, without the changes in the URL. */
+	get saved(): ViewContent | undefined {
+		return this.#saved();
+	}
+
+	/** All lanes as they would be saved, including those whose signals are unavailable. */
+	get allLanes(): readonly Lane[] {
+		return this.#arranged;
 	}
 
 	/** Returns a sensor of the view: null if there is none, undefined until the server responds. */
@@ -90,8 +108,19 @@ export class ShownView {
 
 	/** Changes the lanes in the URL. Back undoes that. */
 	change(apply: (lanes: readonly Lane[]) => readonly Lane[]): void {
+		const lanes = apply(this.#arranged);
+		this.#keys = lanes.flatMap(({ signals }) => signals);
 		router.addEntry();
-		router.setQuery({ lanes: writeLanes(apply(this.#arranged), this.ownId), signals: null, axis: null });
+		router.setQuery({ lanes: writeLanes(lanes, this.ownId), signals: null, axis: null });
+	}
+
+	#read(): Lane[] {
+		const lanes = readLanes(this.#lanesParam, this.ownId);
+		if (lanes.length > 0 || this.ownId !== undefined) return lanes;
+		return (
+			this.saved?.lanes.map(fromViewLane) ??
+			readSignals(this.#signalsParam).map((id) => laneOf(signalKey(id)))
+		);
 	}
 }
 
@@ -100,5 +129,6 @@ function lanesByKey(lanes: readonly Lane[]): Map<string, Lane> {
 }
 
 function idsOf(lanes: readonly Lane[]): SignalId[] {
-	return lanes.flatMap(({ signals }) => signals.flatMap((key) => readSignals(key)));
+	const keys = new Set(lanes.flatMap(({ signals }) => signals.map(plainKey)));
+	return [...keys].flatMap((key) => readSignalKey(key) ?? []);
 }

@@ -2,6 +2,8 @@ import {
 	type AttributeSummary,
 	type AttributeType,
 	type Lane,
+	type LaneKind,
+	plainKey,
 	type SensorSummary,
 	type SignalId,
 	signalKey,
@@ -17,20 +19,21 @@ import { filteredUnit } from "../filter/filtered-unit.ts";
 
 /** A signal of a view that exists, and that the user may see. */
 export interface ViewerSignal extends SignalId {
+	/** Identifies it within the view, where another lane may have the same signal. */
 	readonly key: string;
 	readonly sensor: SensorSummary;
 	readonly attribute: AttributeSummary;
 	readonly type: AttributeType;
 	/** Its name within a sentence. No other signal of the sensor has it. */
 	readonly label: string;
-	/** Its name in the view, with the sensor's if the view has several. */
+	/** Its name in the view, with the sensor's if the view has several, or its lane's title. */
 	readonly name: string;
 	readonly token: string;
 	/** Its plots. A signal of states, events or structures has none. */
 	readonly groups: readonly PanelGroup[];
 	/** The expression in `x` whose results are shown instead of its samples. */
 	readonly filter: string | null;
-	/** Set if its numbers are shown without lines. */
+	/** Set if it is not shown in its own way. */
 	readonly kind: Lane["kind"];
 }
 
@@ -43,12 +46,11 @@ export const isFilterable = ({ groups, type }: Pick<ViewerSignal, "groups" | "ty
 	groups.length > 0 && !hasFigure(type);
 
 /** Returns the kinds of lane that can show a signal, beside its own. */
-export function kindsOf({
-	attribute,
-	type,
-}: Pick<ViewerSignal, "attribute" | "type">): ("spectrogram" | "events" | "states")[] {
-	if (hasLabels(attribute) || hasFigure(type)) return [];
-	return type.fields.length === 1 ? ["spectrogram", "events", "states"] : ["spectrogram"];
+export function kindsOf({ attribute, type }: Pick<ViewerSignal, "attribute" | "type">): LaneKind[] {
+	if (hasFigure(type)) return [];
+	if (hasLabels(attribute)) return ["value"];
+	const kinds: LaneKind[] = ["value", "gauge", "bar", "xy", "spectrogram"];
+	return type.fields.length === 1 ? [...kinds, "events", "states"] : kinds;
 }
 
 /** Returns the plots without the hidden components, unless none would remain. */
@@ -102,7 +104,7 @@ export function viewerSignals(
 		const keyOf = ({ attribute_id }: AttributeSummary): string =>
 			signalKey({ sensorId, attributeId: attribute_id });
 		const shown = orderedAttributes(sensor).filter((attribute) => wanted.has(keyOf(attribute)));
-		return shown.map((attribute, index): ViewerSignal => {
+		return shown.map((attribute, index): NamedSignal => {
 			const attributeId = attribute.attribute_id;
 			const type = catalogued(attribute);
 			const label = labels.get(attributeId) ?? attributeId;
@@ -113,13 +115,6 @@ export function viewerSignals(
 				(attributeId === "value" || sensorName.toLowerCase().endsWith(` ${label.toLowerCase()}`));
 			const qualified = isImplied ? sensorName : `${sensorName}: ${label}`;
 			const name = sensors.length > 1 ? qualified : sentenceCase(label);
-			const lane = lanes.get(keyOf(attribute));
-			const kind =
-				kindsOf({ attribute, type }).find((each) => each === lane?.kind && lane.signals.length === 1) ?? null;
-			const hidden = lane?.signals[0] === keyOf(attribute) ? lane.hidden : [];
-			const isLabelled = hasLabels(attribute) || kind === "events" || kind === "states";
-			const groups = isLabelled ? [] : shownGroups(panelGroups(type, attribute.unit), hidden);
-			const filter = isFilterable({ groups, type }) ? (lane?.filter ?? null) : null;
 			const sensorToken = sensor.color ? seriesStyle(sensorId, sensor.color).token : colorOf(sensorId);
 			const token = attribute.color
 				? seriesStyle(sensorId, attribute.color).token
@@ -133,12 +128,6 @@ export function viewerSignals(
 				type,
 				label,
 				name,
-				groups: groups.map((group) => ({
-					...group,
-					shown: filteredUnit({ attribute, filter, type }, group.components[0]!.index),
-				})),
-				filter,
-				kind,
 				token,
 			};
 		});
@@ -146,7 +135,34 @@ export function viewerSignals(
 	// A colour that the owner has chosen takes precedence.
 	const ranked = signals.toSorted((a, b) => Number(!a.attribute.color) - Number(!b.attribute.color));
 	const tokens = distinctTokens(ranked.map(({ token }) => token));
-	return new Map(
-		ranked.map((signal, index) => [signal.key, { ...signal, token: tokens[index] ?? signal.token }]),
+	const keys = Map.groupBy(lanes.keys(), plainKey);
+	const placed = ranked.flatMap((signal, index) =>
+		(keys.get(signal.key) ?? [signal.key]).map((key) =>
+			inLane({ ...signal, key, token: tokens[index] ?? signal.token }, lanes.get(key)),
+		),
 	);
+	return new Map(placed.map((signal) => [signal.key, signal]));
+}
+
+type NamedSignal = Omit<ViewerSignal, "filter" | "groups" | "kind">;
+
+/** Applies the settings of a lane that suit the signal. */
+function inLane(signal: NamedSignal, lane: Lane | undefined): ViewerSignal {
+	const { attribute, key, type } = signal;
+	const kind = kindsOf(signal).find((each) => each === lane?.kind) ?? null;
+	const hidden = lane?.signals[0] === key ? lane.hidden : [];
+	const isLabelled = hasLabels(attribute) || kind === "events" || kind === "states";
+	const groups = isLabelled ? [] : shownGroups(panelGroups(type, attribute.unit), hidden);
+	const filter = isFilterable({ groups, type }) ? (lane?.filter ?? null) : null;
+	const title = lane?.signals.length === 1 ? lane.title : null;
+	return {
+		...signal,
+		name: title ?? signal.name,
+		groups: groups.map((group) => ({
+			...group,
+			shown: filteredUnit({ attribute, filter, type }, group.components[0]!.index),
+		})),
+		filter,
+		kind,
+	};
 }
