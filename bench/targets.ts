@@ -96,6 +96,7 @@ export const TARGETS: Readonly<Record<string, Targets>> = {
 		"window of one focused sensor among ten, budget": atMost(100),
 		"age at 500/s, budget": atMost(230),
 	},
+	controls: exact({ "* at the 95th percentile": atMost(50) }),
 	crowd: { "*: worst /health/live": NO_SLOWER, "history readers: rejected": atMost(0) },
 	"documents-1000": { "1 000 documents": atMost(400), "longest block": NO_SLOWER },
 	features: {

@@ -113,6 +113,8 @@ export async function queryCases(rig: Rig): Promise<void> {
 		"progress of 20 people": `GET /api/progress/summaries?people=${members.map((id) => `sensor:${id}`)}`,
 		search: "GET /api/search?q=s&limit=50",
 		"search for many words": `GET /api/search?q=${times(50, () => "a").join("+")}&limit=50`,
+		"removal of a control": "DELETE /api/sensors/beats/attributes/rr/control?restore=true",
+		"state of a command": `GET /api/sensors/beats/attributes/rr/commands/${crypto.randomUUID()}?wait_s=1`,
 		"list of sensors": "GET /api/sensors",
 		"list of older sensors": "GET /api/older-sensors?q=a",
 		"list of rooms": "GET /api/rooms?sensors=true",

@@ -47,6 +47,19 @@ const sensorSettings: Story = async ({ maker: { belt, caller, thermometer } }) =
 	await caller.delete(`${corrections}/${correction.id}`);
 };
 
+const controls: Story = async ({ maker: { caller }, unique }) => {
+	const at = `/api/sensors/${unique}`;
+	const signal = `${at}/attributes/level`;
+	await caller.unmeasured.post(`${at}/data`, { level: 1 });
+	await caller.put(`${signal}/control`, { kind: "number", min: 0, max: 9 });
+	await caller.get(`${signal}/control`);
+	const { command } = await caller.post(`${signal}/commands`, { value: 2 });
+	await caller.variant("with a command").post(`${at}/data`, { level: 1 });
+	await caller.get(`${signal}/commands/${command.id}`);
+	await caller.delete(`${signal}/control`);
+	await caller.unmeasured.delete(at);
+};
+
 const alarms: Story = async ({ host, maker, member, run }) => {
 	// Test notifications are rate-limited per account.
 	const { caller, thermometer } = [host, maker, member][run % 3]!;
@@ -142,6 +155,7 @@ export const SENSOR_STORIES: Readonly<Record<string, Story>> = {
 	sending,
 	devices,
 	sensorSettings,
+	controls,
 	alarms,
 	edits,
 	transfers,

@@ -26,7 +26,14 @@ export { type LearnedOffsets, type OffsetOf, placeTimes, timeZones } from "./mes
 export { type Vendor, vendorOf } from "./recipe/apply-vendor.ts";
 export { HIDDEN, shownText, withoutSecrets } from "./recipe/credentials.ts";
 export { DEVICE_TOPICS, FAMILIES } from "./recipe/families/all-families.ts";
-export { ENTITY_STATE, ESPHOME_STATE } from "./recipe/families/esphome.ts";
+export {
+	type CommandField,
+	type CommandMessage,
+	commandFields,
+	familyCommand,
+	isFamilyCommandTopic,
+} from "./recipe/families/command-routes.ts";
+export { ENTITY_STATE, ESPHOME_STATE, ESPHOME_TOPIC } from "./recipe/families/esphome.ts";
 export type { DeviceTopic } from "./recipe/families/family.ts";
 export { hasField, isNumeric, numberIn } from "./recipe/field-values.ts";
 export { isQuantity, unitInName } from "./recipe/name-units.ts";

@@ -31,7 +31,7 @@ const USAGE = `Usage:
   sensocto connect [PORT | -] [--sensor ID] [--baud RATE] [--url URL] [--token T]
                                                    stream the numbers that a board prints on a serial port, or
                                                    standard input with -, to a server (docs/boards.md)
-  sensocto token create NAME [--days N | --no-expiry]
+  sensocto token create NAME [--days N | --no-expiry] [--commands]
                                                    create an access token (default: no expiry)
   sensocto token keep ID                           remove an access token's expiry
   sensocto token revoke ID                         revoke an access token

@@ -89,6 +89,15 @@ export function may(who: Identity, action: Action, resource: Resource): boolean 
 	return mayWithSensor(reader, "see past", resource.sensor);
 }
 
+/**
+ * Whether a client that has subscribed to a sensor's command topic gets its commands. An admin may feed every sensor, but
+ * does not get another person's commands merely by subscribing.
+ */
+export function standsInForDevice(who: Identity, sensor: SensorResource, isFeeding: boolean): boolean {
+	const isOwners = sensor.owner === null || sensor.owner === actorOf(who)?.id;
+	return (isFeeding || isOwners) && may(who, "feed", sensor);
+}
+
 /** Result of {@link historyStart} without a restriction. */
 export const ALL_HISTORY = Number.NEGATIVE_INFINITY;
 

@@ -6,6 +6,7 @@ import type { analysisPart } from "../domain/analysis/part.ts";
 import type { attentionPart } from "../domain/attention/part.ts";
 import type { callsPart } from "../domain/calls/part.ts";
 import type { connectorsPart } from "../domain/connectors/part.ts";
+import type { controlsPart } from "../domain/controls/part.ts";
 import type { deliveryPart } from "../domain/delivery/part.ts";
 import type { exportsPart } from "../domain/exports/part.ts";
 import type { formulasPart } from "../domain/formulas/part.ts";
@@ -70,6 +71,7 @@ export interface ServerParts {
 	readonly cluster: ReturnType<typeof clusterPart>;
 	readonly codeGuard: CodeGuard;
 	readonly connectors: ReturnType<typeof connectorsPart>;
+	readonly controls: ReturnType<typeof controlsPart>;
 	readonly crashWorker: (id: string) => void;
 	readonly database: ReturnType<typeof databasePart>;
 	readonly delivery: ReturnType<typeof deliveryPart>;

@@ -4,6 +4,7 @@ import { findProgram, freePort, type LaunchedProcess, launchProcess } from "@sen
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { LoopbackNetwork } from "../../src/storage/iroh/testing/loopback-network.ts";
 import { Caller } from "../harness/access-fixture.ts";
+import { ChannelDevice, Remote } from "../harness/control-clients.ts";
 import { SERVER_COMMAND, TestServer, temporaryDirectory } from "../launch-server.ts";
 import { HomeAssistant } from "./home-assistant.ts";
 import { describeWith, installedPath } from "./installed-programs.ts";
@@ -83,6 +84,39 @@ describeWith(PYTHON, "Home Assistant", () => {
 		await stores("climate.hall/climate/hall", "temperature", { unit: "°F", v: [72] });
 		await stores("select.timer/select/timer", "state", { v: ["10 min", "Never"] });
 		expect((await server.sensor("kWh/sensor/plug"))?.sensor_name).toBe("Dryer");
+	});
+
+	it("operates the controls that their owner announces, and shows the reported state", async () => {
+		const owner = new Caller(server, "");
+		const device = await ChannelDevice.join(owner, "shed", { bell: {} });
+		await device.report({ fan: false, speed: 0, mode: "eco" });
+		const controls = {
+			fan: { kind: "switch" },
+			speed: { kind: "number", min: 0, max: 255, step: 1 },
+			mode: { kind: "choice", choices: ["eco", "{{ 1 + 1 }}"] },
+			bell: { kind: "button" },
+		};
+		for (const [name, control] of Object.entries(controls))
+			await new Remote(owner, "shed", name).set({ ...control, announce: true });
+		for (const [entity_id, before, service, data, value, after] of [
+			["switch.shed_fan", "off", "turn_on", {}, true, "on"],
+			["number.shed_speed", "0", "set_value", { value: 128 }, 128, "128"],
+			["select.shed_mode", "eco", "select_option", { option: "{{ 1 + 1 }}" }, "{{ 1 + 1 }}", "{{ 1 + 1 }}"],
+		] as const) {
+			await shows(entity_id, before);
+			await home.call(`services/${entity_id.split(".")[0]}/${service}`, { entity_id, ...data });
+			const command = await device.nextCommand();
+			expect(command.value).toBe(value);
+			await shows(entity_id, before);
+			await device.report({ [command.attribute_id]: value });
+			await shows(entity_id, after);
+		}
+		await shows("button.shed_bell", "unknown");
+		await home.call("services/button/press", { entity_id: "button.shed_bell" });
+		expect(await device.nextCommand()).toMatchObject({ attribute_id: "bell", value: true });
+		await request("DELETE", "/api/sensors/shed");
+		await shows("switch.shed_fan", undefined);
+		await device.socket.close();
 	});
 
 	it("shows meters, texts and the present value of a forecast", async () => {

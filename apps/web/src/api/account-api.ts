@@ -134,8 +134,8 @@ export const accountApi = {
 	endSession: (id: string) => rest.request(`/api/me/sessions/${id}`, { method: "DELETE" }),
 	endOthers: () => rest.request("/api/me/sessions", { method: "DELETE" }),
 	tokens: async () => (await rest.request<{ tokens: TokenEntry[] }>("/api/me/tokens")).tokens,
-	makeToken: (name: string, days: number | null) =>
-		post<{ id: string; token: string }>("/api/me/tokens", { name, days }),
+	makeToken: (name: string, days: number | null, mayCommand: boolean) =>
+		post<{ id: string; token: string }>("/api/me/tokens", { name, days, may_command: mayCommand }),
 	removeTokenExpiry: (id: string) => rest.request(`/api/me/tokens/${id}/expiry`, { method: "DELETE" }),
 	endToken: (id: string) => rest.request(`/api/me/tokens/${id}`, { method: "DELETE" }),
 	offers: async () => (await rest.request<{ offers: OfferEntry[] }>("/api/me/offers")).offers,

@@ -47,6 +47,11 @@ export class SensorColumns {
 		}));
 	}
 
+	/** The fields that have occurred in the message, except those that the recipe skips. */
+	*fields(): Generator<string> {
+		for (const [field, { isSkipped }] of this.#columns) if (!isSkipped) yield field;
+	}
+
 	get declaresSignals(): boolean {
 		return this.#declared.size > 0;
 	}

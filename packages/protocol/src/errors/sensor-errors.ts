@@ -111,6 +111,13 @@ export const SENSOR_ERRORS = defineErrors({
 		received: "It accepts {accepted}.",
 		advice: "Send such a value.",
 	},
+	command_rejected: {
+		status: 422,
+		expected:
+			"An MQTT client must publish a command once to sensocto/<sensor>/<attribute>/set, without the retain flag.",
+		received: "The topic was {topic}.",
+		advice: "Publish it in this way, and not through a bridge.",
+	},
 	command_not_found: {
 		status: 404,
 		expected: "This signal has no command with this id.",

@@ -334,6 +334,7 @@ export class UserStore {
 		const tokenRows = this.#kysely
 			.selectFrom("tokens")
 			.select(["id", "subject as name", "created_at", "expires_at", "revoked_at"])
+			.select(sql<boolean>`claims @> '{"may_command": true}'`.as("may_command"))
 			.where("owner_id", "=", userId)
 			.execute();
 		// Awaited together: otherwise a query that fails while another is awaited would be an unhandled rejection.

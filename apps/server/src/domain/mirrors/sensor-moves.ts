@@ -4,7 +4,7 @@ import { SingleFlight } from "../../infrastructure/single-flight.ts";
 import { LANES_MS } from "../delivery/topics/delivery-class.ts";
 import type { ViewingContext } from "../delivery/viewers/viewing.ts";
 import type { SensorRecord } from "../sensor-index/sensor-record.ts";
-import { summarise } from "../sensors/listing/summarise.ts";
+import { summariseAsStored } from "../sensors/listing/summarise.ts";
 import type { Tenure } from "./messages.ts";
 import type { OwnedSensors } from "./owned-sensors.ts";
 import type { RemoteSensors } from "./remote-sensors.ts";
@@ -62,7 +62,7 @@ export class SensorMoves {
 		owned.delete(id);
 		if (record?.remote !== null) return false;
 		const wasConnected = record.devices.size > 0;
-		const summary = summarise(record, attention);
+		const summary = summariseAsStored(record, attention);
 		// Count the eviction now, because the device can reconnect here before the new owner has announced it.
 		const evictions = wasConnected ? [...tenure.evictions, tenure.since] : tenure.evictions;
 		// Set the new owner first, so that this node does not announce the sensor as offline when it stops it.

@@ -1,3 +1,4 @@
+import type { Control } from "@sensocto/protocol";
 import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
 import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { type Base, worker } from "../../part.ts";
@@ -23,7 +24,12 @@ export function sensorIndexPart(
 	{ clock, config, log, parts }: Base,
 	{ audit, cluster, database }: { audit: AuditPart; cluster: ClusterPart; database: DatabasePart },
 ) {
-	const registry: Registry<SensorRecord> = new Registry((record) => clocks.apply(record));
+	/** The controls of the sensors that have any, by attribute id. The controls part keeps it up to date. */
+	const controls = new Map<string, ReadonlyMap<string, Control>>();
+	const registry: Registry<SensorRecord> = new Registry((record) => {
+		clocks.apply(record);
+		record.controls = controls.get(record.id);
+	});
 	const clocks: SensorClocks = new SensorClocks(database.ref, (id) => registry.lookup(id));
 	const stored = new SensorStore(database.ref);
 	const given = new DisplaySettingsStore(database.ref);
@@ -75,6 +81,7 @@ export function sensorIndexPart(
 			stored,
 			given,
 			clocks,
+			controls,
 			hardware,
 			ownership,
 			audience,

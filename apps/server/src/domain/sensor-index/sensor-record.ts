@@ -1,4 +1,10 @@
-import type { BackpressureConfig, ClockPeriod, SensorRefusal, SensorSummary } from "@sensocto/protocol";
+import type {
+	BackpressureConfig,
+	ClockPeriod,
+	Control,
+	SensorRefusal,
+	SensorSummary,
+} from "@sensocto/protocol";
 import type { StoredClock } from "../../storage/history/stored-clock.ts";
 import type { AttributeStore } from "../samples/attribute-store.ts";
 import type { DeviceClock } from "../samples/times/device-clock.ts";
@@ -92,6 +98,8 @@ export class SensorRecord {
 	identity: SensorIdentity;
 	/** User-defined display settings, or null if there are none. */
 	given: DisplaySettings | null = null;
+	/** The controls by attribute id, if it has any. */
+	controls: ReadonlyMap<string, Control> | undefined;
 	/** Id of the owning user or guest. Null if the sensor no longer has an owner, undefined if it never had one. */
 	ownerId: string | null | undefined;
 	/** Whether a device is connected to any node. */

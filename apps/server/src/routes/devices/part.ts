@@ -3,6 +3,7 @@ import { routesOnOwner } from "../../infrastructure/cluster/routes-on-owner.ts";
 import { isLoopback } from "../../infrastructure/network-addresses.ts";
 import type { Base, Part } from "../../part.ts";
 import { SIMULATOR_CLAIM } from "../../simulator/part.ts";
+import { waitingCommands } from "../../web/http-data/waiting-commands.ts";
 import type { ServerParts } from "../server-parts.ts";
 import { connectorRoutes } from "./connector-routes.ts";
 import { dataRoutes } from "./data-routes.ts";
@@ -32,6 +33,8 @@ export function deviceRoutesPart({ clock, config, parts }: Base, server: ServerP
 				acknowledgement: server.history.acknowledgement,
 				authenticator: accounts.authenticator,
 				allowedOrigins: settings.ALLOWED_ORIGINS,
+				hasCommands: (id) => server.controls.commands.has(id),
+				commandsFor: (id) => waitingCommands(server.controls, clock, id),
 				forwarder: http.forwarder,
 				senders: httpData.senders,
 			});

@@ -7,6 +7,7 @@ import type { Base, Part } from "../../part.ts";
 import type { ServerParts } from "../server-parts.ts";
 import { alertRoutes } from "./alert-routes.ts";
 import { clockRoutes } from "./clock-routes.ts";
+import { controlRoutes } from "./control-routes.ts";
 import { displayRoutes } from "./display-routes.ts";
 import { formulaRoutes } from "./formula-routes.ts";
 import { linkRoutes } from "./link-routes.ts";
@@ -87,6 +88,7 @@ export function sensorRoutesPart({ clock, config, parts }: Base, server: ServerP
 				thresholds: thresholds.thresholds,
 				account: (who) => me.account(who),
 			});
+			controlRoutes(app, clock, server.controls);
 			clockRoutes(app, { directory, sensorRemovals, repairs: repairs.repairs });
 			await repairRoutes(app, repairs.repairs, opener);
 			await searchRoutes(app, search.index);

@@ -16,6 +16,8 @@ const TRANSIENT: readonly string[] = [
 	"row_changes",
 	"partition_rewrites",
 	"session_results",
+	// A restore must not send a command again that has ended since the backup.
+	"commands",
 	"kysely_migration_lock",
 ];
 

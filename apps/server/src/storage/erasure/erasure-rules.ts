@@ -45,6 +45,8 @@ export const ERASURE_RULES = {
 		"given_names.sensor_id": DELETE,
 		"beat_corrections.sensor_id": DELETE,
 		"sensor_recipes.sensor_id": DELETE,
+		"controls.sensor_id": DELETE,
+		"commands.sensor_id": DELETE,
 		"awaited_conversions.sensor_id": DELETE,
 		"sensor_offers.sensor_id": DELETE,
 		// The threshold remains, so that its owner learns that it is no longer checked. See `Thresholds.forget`.

@@ -38,6 +38,7 @@ export interface AdapterListener {
 export class SensorAdapter implements ChannelSocket {
 	readonly topic: ChannelSocket["topic"];
 	readonly connection: ConnectionInfo;
+	readonly isInProcess = true;
 	timeSource: TimeSource = "stream";
 	keepsTexts = false;
 	readonly #listener: AdapterListener;
@@ -77,6 +78,11 @@ export class SensorAdapter implements ChannelSocket {
 		return line;
 	}
 
+	/** The actual id of its sensor. */
+	get feeds(): string {
+		return this.#channel!.feeds ?? "";
+	}
+
 	get isClosed(): boolean {
 		return this.#closed;
 	}
@@ -111,7 +117,7 @@ export class SensorAdapter implements ChannelSocket {
 		const before = this.#channel!.duplicates ?? 0;
 		this.timeSource = timeSource;
 		this.keepsTexts = keepsTexts;
-		const part = acknowledgement?.begin(this.#channel!.feeds ?? "");
+		const part = acknowledgement?.begin(this.feeds);
 		for (const event of events) {
 			await yieldIfBusy();
 			try {

@@ -1,5 +1,6 @@
 import { randomBytes } from "node:crypto";
 import type { Duplex } from "node:stream";
+import type { Control } from "@sensocto/protocol";
 import { LIMITS, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import {
@@ -18,6 +19,8 @@ import type { Acknowledgement } from "../../storage/history/write/acknowledgemen
 import type { LiveValues, Subscriber } from "../live-values/live-values.ts";
 import { OWN_TOPICS } from "../payloads/topics/publication.ts";
 import { TokenBucket } from "../socket/token-bucket.ts";
+import { isCommandTopic, publishedValue, signalOfTopic } from "./command-topics.ts";
+import { type MqttControls, MqttOutlet } from "./mqtt-outlet.ts";
 import { type MqttMessage, MqttSensors, type MqttSensorsContext, topicOf } from "./mqtt-sensors.ts";
 import { MAX_FILTERS, MqttSubscriptions } from "./mqtt-subscriptions.ts";
 import { OrderedAcks } from "./ordered-acks.ts";
@@ -35,6 +38,11 @@ export interface MqttContext extends JoinContext {
 	/** Maximum number of concurrent connections. */
 	readonly maxConnections: number;
 	readonly quota: ConnectionQuota;
+	readonly controls: MqttControls;
+	/** Returns whether a client may stand in for a sensor's device, if it does or does not feed the sensor. */
+	receivesCommands(who: Identity, sensorId: string, isFeeding: boolean): boolean;
+	/** Returns the actual id of the sensor that a caller reads under an id. */
+	resolveForReading(who: Identity, sensorId: string): string;
 	acknowledgement(topic: string, payload: Buffer | string): Acknowledgement;
 	/** Authenticates a token (null if none was given). Returns null if the token is invalid. */
 	identify(token: string | null, proximity: Proximity): Promise<Identity | null>;
@@ -72,8 +80,13 @@ const SLOW_DOWN_MS = 20;
  *    for a rejection is reported in the acknowledgement (version 5) and on the topic `sensocto/<sensor>/refused`. A temporary
  *    failure closes the connection instead, which makes a client of any version send the message again.
  * 3. There are no persistent sessions: each connection starts clean.
+ * 4. A message on a command topic is carried out or rejected, and never stored. Its rejection invites no retry.
  */
 export class MqttConnection {
+	/** Undefined until the client is connected. */
+	outlet: MqttOutlet | undefined;
+	#identity: Identity = ANONYMOUS;
+	#isBridge = false;
 	readonly #socket: Duplex;
 	readonly #proximity: Proximity;
 	readonly #context: MqttContext;
@@ -132,6 +145,11 @@ export class MqttConnection {
 			this.#work();
 		});
 		this.#silence = context.clock.setTimeout(() => socket.destroy(), CONNECT_MS);
+	}
+
+	/** Returns whether the client has sent values for a sensor. */
+	feeds(sensorId: string): boolean {
+		return this.#subscriptions?.isOwn(sensorId) === true;
 	}
 
 	/** Closes the connection. Version 5 clients receive the reason code. */
@@ -256,10 +274,24 @@ export class MqttConnection {
 			failed: () => this.end(REASONS.unspecified),
 		});
 		this.#subscriptions = subscriptions;
+		this.#identity = identity;
+		this.#isBridge = isBridge(packet);
+		const { clock, controls, receivesCommands } = this.#context;
+		const outlet = new MqttOutlet({
+			clock,
+			controls,
+			serves: (id) => receivesCommands(identity, id, subscriptions.isOwn(id)),
+			isSubscribed: (topic) => subscriptions.takesCommandsOn(topic),
+			publish: (message) =>
+				this.#sendAll([{ cmd: "publish", ...message, qos: 0, dup: false, retain: false }]),
+		});
+		this.outlet = outlet;
 		this.#sensors = new MqttSensors({
+			controls,
+			deviceIsAwake: (id) => (this.#isBridge ? outlet.deviceIsAwake(id) : controls.commands.offer(id)),
 			join: reportingJoin(this.#context, (id, isOwn) => subscriptions.setOwn(id, isOwn)),
 			identity,
-			replays: isBridge(packet),
+			replays: this.#isBridge,
 			payloads: this.#context.payloads,
 			notify: (topic, message) => subscriptions.notify(topic, message),
 		});
@@ -293,19 +325,19 @@ export class MqttConnection {
 		this.end(reasonCode);
 	}
 
-	async #published({ messageId = 0, payload, qos, retain, topic }: IPublishPacket): Promise<void> {
+	async #published({ dup, messageId = 0, payload, qos, retain, topic }: IPublishPacket): Promise<void> {
 		const isRepeated = qos === 2 && this.#received.has(messageId);
 		if (!isRepeated) await this.#throttle(this.#bucket, 1);
 		if (qos === 0) return void (await this.#publish({ topic, payload, retain }));
 		// It would get no acknowledgement, so the client will send it again.
 		if (this.#isClosing) return;
 		const acknowledgement = this.#context.acknowledgement(topic, payload);
-		const refusal = isRepeated ? null : await this.#publish({ topic, payload, retain }, acknowledgement);
+		const refusal = isRepeated ? null : await this.#publish({ topic, payload, retain, dup }, acknowledgement);
 		if (qos === 2 && refusal === null) this.#received.add(messageId);
 		const properties = refusal === null ? {} : { properties: { reasonString: refusal.message } };
 		const reasonCode = refusal === null ? 0 : reasonOf(refusal);
 		const cmd = qos === 1 ? "puback" : "pubrec";
-		await this.#acks.add(acknowledgement, refusal, () =>
+		await this.#acks.add(acknowledgement, refusal && isCommandTopic(topic) ? null : refusal, () =>
 			this.#send({ cmd, messageId, reasonCode, ...properties }),
 		);
 	}
@@ -320,7 +352,7 @@ export class MqttConnection {
 	async #publish(message: MqttMessage, acknowledgement?: Acknowledgement): Promise<SensoctoError | null> {
 		const { topic } = message;
 		try {
-			await this.#sensors!.take(message, acknowledgement);
+			await (isCommandTopic(topic) ? this.#command(message) : this.#sensors!.take(message, acknowledgement));
 			return null;
 		} catch (error) {
 			if (!(error instanceof SensoctoError)) throw error;
@@ -330,6 +362,21 @@ export class MqttConnection {
 				this.#subscriptions!.notify(topicOf(sensorId, OWN_TOPICS.refused), { topic, ...error.toJSON() });
 			return error;
 		}
+	}
+
+	/** A bridge passes on old commands and this server's own, so none of its commands counts. @throws SensoctoError */
+	async #command({ dup, payload, retain, topic }: MqttMessage): Promise<void> {
+		const { controls, resolveForReading } = this.#context;
+		const signal = signalOfTopic(topic);
+		const rejection = new SensoctoError("command_rejected", { topic });
+		if (signal === undefined || retain || this.#isBridge) throw rejection;
+		const valueFor = (control: Control): unknown => {
+			// The first copy may have been carried out.
+			if (dup && control.kind === "button") throw rejection;
+			return publishedValue(control, payload);
+		};
+		const sensorId = resolveForReading(this.#identity, signal.sensorId);
+		await controls.requests.command(this.#identity, { ...signal, sensorId, valueFor, via: "MQTT" });
 	}
 
 	/** Logs an unsupported topic once per connection, because devices publish many messages that are not data. */
@@ -353,6 +400,7 @@ export class MqttConnection {
 			this.#send({ cmd: "suback", messageId: messageId!, granted });
 		});
 		this.#sensors!.repeatConfigs();
+		this.#context.controls.commands.offerTo(this.outlet!);
 	}
 
 	/** Sends a packet that the client waits for, and closes the connection if it exceeds the client's limit. */

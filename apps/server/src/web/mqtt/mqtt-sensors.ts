@@ -1,5 +1,5 @@
 import { hash } from "node:crypto";
-import type { KnownAttribute, SensorEvent } from "@sensocto/formats/messages";
+import { familyCommand, type KnownAttribute, type SensorEvent } from "@sensocto/formats/messages";
 import {
 	type BackpressureConfig,
 	type JsonRecord,
@@ -15,14 +15,17 @@ import type { Acknowledgement } from "../../storage/history/write/acknowledgemen
 import { isTemporary, SensorAdapter } from "../devices/sensor-adapter.ts";
 import type { SensorPart } from "../payloads/message-reader.ts";
 import type { PayloadsPart } from "../payloads/part.ts";
-import { OWN_TOPICS } from "../payloads/topics/publication.ts";
+import { OWN_TOPICS, type Publication } from "../payloads/topics/publication.ts";
 import type { JoinHandler } from "../socket/channels/channel.ts";
+import type { MqttControls } from "./mqtt-outlet.ts";
 
 /** A published message. */
 export interface MqttMessage {
 	readonly topic: string;
 	readonly payload: Buffer | string;
 	readonly retain?: boolean;
+	/** Whether the client may have sent it before. */
+	readonly dup?: boolean;
 	/** Whether it may have waited at a broker, for an unknown time. */
 	readonly isQueued?: boolean;
 }
@@ -38,6 +41,9 @@ export interface MqttSensorsContext {
 	readonly replays?: boolean;
 	/** Wraps the events of a queued message that has samples without a date. */
 	readonly asLate?: (sensorId: string, events: Iterable<SensorEvent>) => Iterable<SensorEvent>;
+	readonly controls: Pick<MqttControls, "commands" | "controls" | "declare">;
+	/** Called after a live message from the device of a sensor that has a waiting command. */
+	deviceIsAwake(sensorId: string): void;
 	/** Publishes a message to the device on one of the server's topics. */
 	notify(topic: string, message: object): void;
 }
@@ -89,7 +95,7 @@ export class MqttSensors {
 		{ isQueued = false, payload, retain = false, topic }: MqttMessage,
 		acknowledgement?: Acknowledgement,
 	): Promise<void> {
-		const { asLate, identity: sender, payloads } = this.#context;
+		const { asLate, controls, identity: sender, payloads } = this.#context;
 		const declared = (sensorId: string, name: string) => this.#declared(sensorId, name);
 		const key = retain && this.#context.replays ? hash("sha1", topic, "base64") : undefined;
 		const mayRepeat = key !== undefined && !this.#retained.has(key);
@@ -98,7 +104,7 @@ export class MqttSensors {
 			{ kind: "mqtt", retain, mayRepeat, isQueued },
 		);
 		if (mayRepeat && this.#retained.size < MAX_RETAINED_TOPICS) this.#retained.add(key);
-		const { introduction, isCopy = false, problem, status } = message;
+		const { commandable, introduction, isCopy = false, problem, status } = message;
 		if (introduction !== undefined) this.#introduce(introduction.sensorId, introduction.params);
 		for (const sensorId of status?.sensorIds ?? []) this.#setOnline(sensorId, status!.isOnline);
 		const refusals: unknown[] =
@@ -113,8 +119,9 @@ export class MqttSensors {
 			try {
 				const sensor = await this.#sensor(readings);
 				sensor.hasOriginals ||= !isCopy;
-				if (!isRepeated)
-					await message.deliver(readings, () =>
+				const { feeds } = sensor.line;
+				const ingest = () =>
+					message.deliver(readings, () =>
 						sensor.line.takeAll(
 							withoutRepetitions(sensor, events),
 							timeSource,
@@ -122,6 +129,10 @@ export class MqttSensors {
 							acknowledgement,
 						),
 					);
+				const isOld = mayRepeat || isQueued;
+				if (!isRepeated) await (isOld ? controls.commands.asBacklog(feeds, ingest) : ingest());
+				if (commandable?.sensorId === id) this.#declareControls(feeds, topic, commandable);
+				if (!isOld && controls.commands.has(feeds)) this.#context.deviceIsAwake(feeds);
 				if (staysOffline) this.#setOnline(id, false);
 			} catch (error) {
 				refusals.push(error);
@@ -141,6 +152,24 @@ export class MqttSensors {
 	close(): void {
 		for (const { line } of this.#sensors.values()) line.close();
 		this.#sensors.clear();
+	}
+
+	#declareControls(
+		sensorId: string,
+		topic: string,
+		{ signals }: NonNullable<Publication["commandable"]>,
+	): void {
+		const { controls, declare } = this.#context.controls;
+		for (const { attributeId, control, field } of signals) {
+			const row = controls.find(sensorId, attributeId);
+			// A device reports a state on several topics, which all lead to the same command topic.
+			const topicOfCommands = (state: string, name: string) => familyCommand(state, name, true)?.topic;
+			const isKnown =
+				row?.state_topic === topic ||
+				(row?.state_topic && topicOfCommands(row.state_topic, row.field!) === topicOfCommands(topic, field));
+			if (!isKnown) controls.declare(sensorId, attributeId, { field, state_topic: topic });
+			if (control !== undefined) declare(sensorId, attributeId, control, true);
+		}
 	}
 
 	#introduce(sensorId: string, params: JsonRecord): void {

@@ -9,6 +9,7 @@ import { type Arrival, proximityOf } from "../../infrastructure/at-this-machine.
 import { followCertificate, readCertificate } from "../../infrastructure/certificate-files.ts";
 import type { Listeners } from "../../infrastructure/listeners.ts";
 import { CONNECT_MS, MqttConnection, type MqttContext } from "./mqtt-connection.ts";
+import type { MqttOutlet } from "./mqtt-outlet.ts";
 import { REASONS } from "./reason-codes.ts";
 
 /** The listening addresses and the dependencies of the connections. */
@@ -56,6 +57,15 @@ export class MqttServer implements Worker {
 	/** Number of open connections. */
 	get connectionCount(): number {
 		return this.#connections.size;
+	}
+
+	/** Returns the outlets of the connected clients: those that feed a sensor first, and then the newest. */
+	outletsFor(sensorId: string): MqttOutlet[] {
+		const newestFirst = [...this.#connections.keys()].reverse();
+		const { feeding = [], other = [] } = Object.groupBy(newestFirst, (each) =>
+			each.feeds(sensorId) ? "feeding" : "other",
+		);
+		return [...feeding, ...other].flatMap(({ outlet }) => outlet ?? []);
 	}
 
 	async start(scope: Scope): Promise<void> {

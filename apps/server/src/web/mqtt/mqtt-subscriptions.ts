@@ -14,6 +14,9 @@ const RESERVED: readonly string[] = Object.values(OWN_TOPICS);
 /** Maximum number of filters per connection. */
 export const MAX_FILTERS = 100;
 
+/** Maximum number of filters through which a connection gets commands. ESPHome has one for each entity. */
+const MAX_COMMAND_FILTERS = 500;
+
 /** Maximum length of a filter: an escaped sensor id and an attribute id fit. */
 const MAX_FILTER_LENGTH = 5 * LIMITS.idBytes;
 
@@ -32,8 +35,7 @@ export interface MqttSubscriptionsContext extends Omit<Subscriber, "receive"> {
 /**
  * The topic filters of one MQTT connection, and the notifications and live values that match them.
  *
- * A filter that matches none of the server's topics is granted and receives nothing, because devices subscribe to their
- * command topics and many abort on a refusal.
+ * Every valid filter is granted, because devices subscribe to their command topics and many abort on a refusal.
  *
  * A filter with a wildcard attribute omits the values of sensors that the connection feeds. Devices use such filters for
  * their notifications, and would otherwise count as their own viewers.
@@ -42,6 +44,8 @@ export class MqttSubscriptions {
 	readonly #context: MqttSubscriptionsContext;
 	/** Each filter's attributes, or null if it matches only notifications. */
 	readonly #filters = new Map<string, Selector | null>();
+	/** All granted filters, any of which may match a command topic. */
+	readonly #granted = new Set<string>();
 	readonly #own = new Set<string>();
 	/** Filters whose subscriber has declined retained messages. */
 	readonly #withoutRetained = new Set<string>();
@@ -62,7 +66,10 @@ export class MqttSubscriptions {
 		const wanting = subscriptions.filter(
 			({ rh = 0, topic }) => rh === 0 || (rh === 1 && !this.#filters.has(topic)),
 		);
-		acknowledge(subscriptions.map((each, k) => (k < MAX_FILTERS ? this.#add(each) : REASONS.tooMuch)));
+		const reasonCodes = subscriptions.map((each, k) => (k < MAX_FILTERS ? this.#add(each) : REASONS.tooMuch));
+		for (const [k, { topic }] of subscriptions.entries())
+			if (reasonCodes[k] === 0 && this.#granted.size < MAX_COMMAND_FILTERS) this.#granted.add(topic);
+		acknowledge(reasonCodes);
 		// A stream that another filter already selects does not start again, so its last value is read separately.
 		const selectors = [...new Set(wanting.flatMap(({ topic }) => this.#filters.get(topic) ?? []))];
 		if (!isFirst && !this.#isClosed && selectors.length > 0) {
@@ -83,6 +90,17 @@ export class MqttSubscriptions {
 	notify(topic: string, message: object): void {
 		if (this.#context.bufferedBytes() <= UNREAD_BYTES && this.#matching(topic).length > 0)
 			this.#context.send([publication(topic, message, false)]);
+	}
+
+	/** Returns whether a filter matches a command's topic, and the send buffer is not full. */
+	takesCommandsOn(topic: string): boolean {
+		if (this.#isClosed || this.#context.bufferedBytes() > UNREAD_BYTES) return false;
+		return this.#granted.values().some((filter) => matchesFilter(filter, topic));
+	}
+
+	/** Returns whether the connection feeds a sensor. */
+	isOwn(sensorId: string): boolean {
+		return this.#own.has(sensorId);
 	}
 
 	/** Sets whether the connection feeds a sensor. */
@@ -116,6 +134,7 @@ export class MqttSubscriptions {
 
 	#remove(filter: string): void {
 		this.#filters.delete(filter);
+		this.#granted.delete(filter);
 		this.#withoutRetained.delete(filter);
 	}
 

@@ -1,14 +1,17 @@
 import type { DashboardMetric } from "@sensocto/protocol";
 import { type ChildSpec, Ref } from "@sensocto/supervision";
 import type { AccountsPart } from "../../accounts/part.ts";
+import type { ControlsPart } from "../../domain/controls/part.ts";
 import type { QuotasPart } from "../../domain/quotas/part.ts";
 import type { SensorIndexPart } from "../../domain/sensor-index/part.ts";
+import { plainId } from "../../domain/sensor-index/sensor-id-resolver.ts";
 import type { SensorsPart } from "../../domain/sensors/part.ts";
 import type { ClusterPart } from "../../infrastructure/cluster/part.ts";
 import { connectionLimits, openFileLimit } from "../../infrastructure/connection-limits.ts";
 import type { DatabasePart } from "../../infrastructure/database/part.ts";
 import { type Base, type Upgrades, worker } from "../../part.ts";
 import type { Identity } from "../../policy/identity.ts";
+import { may, standsInForDevice } from "../../policy/may.ts";
 import type { HistoryPart } from "../../storage/history/part.ts";
 import type { DevicesPart } from "../devices/part.ts";
 import type { LiveValuesPart } from "../live-values/part.ts";
@@ -21,6 +24,7 @@ import { MqttServer } from "./mqtt-server.ts";
 interface Dependencies {
 	readonly accounts: AccountsPart;
 	readonly cluster: ClusterPart;
+	readonly controls: ControlsPart;
 	readonly database: DatabasePart;
 	readonly devices: DevicesPart;
 	readonly history: HistoryPart;
@@ -37,6 +41,7 @@ export function mqttPart(
 	{
 		accounts: { authenticator, isStillValid, whileValid },
 		cluster,
+		controls,
 		database,
 		devices,
 		history,
@@ -54,15 +59,21 @@ export function mqttPart(
 		MQTT_BROKER_URL: url,
 		MQTT_BROKER_TOKEN: token,
 	} = settings;
+	const { idResolver, ownership, registry } = sensorIndex;
 	const shared = {
 		clock,
+		controls,
 		log,
 		payloads,
 		whileValid,
 		acknowledgement: history.acknowledgement,
 		join: devices.joinSensor,
 		liveValues: liveValues.open,
-		resolveForFeeding: (who: Identity, id: string) => sensorIndex.idResolver.resolveForFeeding(who, id),
+		resolveForFeeding: (who: Identity, id: string) => idResolver.resolveForFeeding(who, id),
+		// The topics have the id that the device sends, which means another sensor to another user.
+		receivesCommands: (who: Identity, id: string, isFeeding: boolean): boolean =>
+			standsInForDevice(who, ownership.resource(id), isFeeding) &&
+			(isFeeding || idResolver.resolveForFeeding(who, plainId(id)) === id),
 	};
 
 	const server = new Ref<MqttServer>("the MQTT server");
@@ -71,6 +82,7 @@ export function mqttPart(
 		new MqttServer({
 			...shared,
 			isStillValid,
+			resolveForReading: (who, id) => idResolver.resolveForReading(who, id),
 			listeners,
 			port,
 			host: config.host,
@@ -90,6 +102,11 @@ export function mqttPart(
 		new BrokerClient({
 			...shared,
 			url: url!,
+			mayCommand: (who, id) => may(who, "command", ownership.resource(id)),
+			isAbsentMqttSensor: (id) => {
+				const record = registry.lookup(id);
+				return record?.identity.connectorType === "mqtt" && !record.isConnected;
+			},
 			installationIds: () =>
 				installationIds(database.ref, settings.DATABASE_URL === undefined ? config.dataDir : ""),
 			onDeleted: (listener) => sensorIndex.sources.onDeleted(listener),
@@ -101,6 +118,11 @@ export function mqttPart(
 			// The configuration allows a missing token only in open mode.
 			identify: async () => (token === undefined ? authenticator.local : authenticator.identify(token)),
 		});
+
+	controls.outletSources.push((id) => [
+		...(server.peek()?.outletsFor(id) ?? []),
+		...(client.peek()?.outlets ?? []),
+	]);
 
 	const isListening = (port ?? tlsPort) !== undefined;
 	const workers: ChildSpec[] = [];

@@ -29,6 +29,7 @@ const BY_ERROR: Readonly<Partial<Record<ErrorCode, number>>> = {
 	data_too_large: REASONS.badPayload,
 	unread_topic: REASONS.badTopic,
 	invalid_topic: REASONS.badTopic,
+	command_rejected: REASONS.badTopic,
 	join_crashed: REASONS.badTopic,
 	too_many_channels: REASONS.tooMuch,
 	too_many_attributes: REASONS.tooMuch,

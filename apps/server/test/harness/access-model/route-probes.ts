@@ -170,6 +170,7 @@ function candidates(subjects: Subjects): Record<string, readonly unknown[]> {
 		// The test creates nothing that these parameters could name.
 		...all("formulas/:id imports/:id removal edit annotation attached correction guest/:id", [UNKNOWN_ID]),
 		...all("views/:id", [UNKNOWN_ID]),
+		...all("command", [UNKNOWN_ID]),
 		...all("hash", ["0".repeat(64)]),
 		...all("file", [`${"0".repeat(64)}.mp3`]),
 		...all("* name token secret type scenario after", ["unknown"]),

@@ -117,6 +117,7 @@ export const EDITS: Readonly<Record<string, EditOf>> = {
 /** The other routes that change a sensor. None of them changes its stored samples. */
 export const OTHER_ROUTES: readonly string[] = [
 	"DELETE /api/sensors/:id/attributes/:attribute/corrections/:correction",
+	"DELETE /api/sensors/:id/attributes/:attribute/control",
 	"DELETE /api/sensors/:id/links/:other",
 	"DELETE /api/sensors/:id/offer",
 	"DELETE /api/sensors/:id/rooms/:room",
@@ -127,8 +128,10 @@ export const OTHER_ROUTES: readonly string[] = [
 	"PATCH /api/sensors/:id/clock",
 	"PATCH /api/sensors/:id/rooms/:room",
 	"POST /api/sensors/:id/attributes/:attribute/corrections",
+	"POST /api/sensors/:id/attributes/:attribute/commands",
 	"POST /api/sensors/:id/pause",
 	"POST /api/sensors/:id/recipe/preview",
+	"PUT /api/sensors/:id/attributes/:attribute/control",
 	"PUT /api/sensors/:id/links/:other",
 	"PUT /api/sensors/:id/offer",
 	"PUT /api/sensors/:id/recipe",

@@ -9,6 +9,7 @@ const attempt = new Attempt();
 let tokens = $state.raw<readonly TokenEntry[]>([]);
 let name = $state("");
 let days = $state<number | null>(null);
+let mayCommand = $state(false);
 let made = $state("");
 
 const WARNING_MS = 3 * DAY_MS;
@@ -22,8 +23,9 @@ void attempt.load(read);
 
 const make = () =>
 	attempt.run(async () => {
-		made = (await accountApi.makeToken(name, days)).token;
+		made = (await accountApi.makeToken(name, days, mayCommand)).token;
 		name = "";
+		mayCommand = false;
 		await read();
 	});
 const removeExpiry = (id: string) =>
@@ -62,6 +64,9 @@ const end = (token: TokenEntry) =>
 					{:else}
 						<small>until {dateText(token.expires_at)}</small>
 					{/if}
+					{#if token.may_command}
+						<small>Can send commands</small>
+					{/if}
 				</span>
 				{#if !neverExpires(token)}
 					<button type="button" class="btn ml-auto" onclick={() => removeExpiry(token.id)}>
@@ -78,11 +83,21 @@ const end = (token: TokenEntry) =>
 			>Days
 			<input class="input" type="number" min="1" max="3650" placeholder="No expiry" bind:value={days}></label
 		>
+		<label class="check"
+			><input type="checkbox" class="checkbox" bind:checked={mayCommand}> Can send commands</label
+		>
 		<button type="submit" class="btn" data-testid="make-token">Create token</button>
 	</form>
 </SettingsCard>
 
 <style>
+.check {
+	display: flex;
+	align-items: center;
+	gap: 12px;
+	min-height: var(--touch);
+}
+
 code {
 	overflow-wrap: anywhere;
 	user-select: all;

@@ -1,3 +1,4 @@
+import { type CommandValue, type Control, isRecord } from "@sensocto/protocol";
 import type { RecipeColumn } from "../recipe.ts";
 
 /**
@@ -53,6 +54,25 @@ export interface DeviceTopic {
 	readonly isCopy?: true;
 }
 
+/** How a device takes commands for the fields of a state topic. */
+interface CommandRoute {
+	/** The state topics. `topic` gets its groups. */
+	readonly state: RegExp;
+	readonly field: RegExp;
+	/** Returns the control that a parsed message declares. Without one, the owner must set it. */
+	control?(payload: unknown, field: string): Control | undefined;
+	topic(groups: Readonly<Record<string, string | undefined>>, field: string): string;
+	payload(value: CommandValue, field: string): string;
+}
+
+/** The commands of a family. */
+export interface FamilyCommands {
+	/** All topics on which its devices take commands. */
+	readonly topics: RegExp;
+	/** The first route that matches both the state topic and the field applies. */
+	readonly routes: readonly CommandRoute[];
+}
+
 /** A message of a device, and what a new sensor stores from it. */
 interface Example {
 	/** An MQTT topic, or a slash and the sensor to which the message is posted. */
@@ -69,6 +89,7 @@ export interface Family {
 	readonly recipes?: readonly VendorRecipe[];
 	/** The first entry that matches both the topic and the kind of payload applies. */
 	readonly topics?: readonly DeviceTopic[];
+	readonly commands?: FamilyCommands;
 	/** The family's tests. */
 	readonly examples: readonly Example[];
 }
@@ -81,3 +102,16 @@ export const HUMIDITY: VendorColumn = { type: "humidity", unit: "%" };
 
 /** A battery's charge in percent. */
 export const BATTERY: VendorColumn = { type: "battery", unit: "%" };
+
+/** The control of a relay. */
+export const SWITCH: Control = { kind: "switch" };
+
+/** Returns `ON` or `OFF` for a switch's value, and any other value unchanged. */
+export const onOff = (value: CommandValue): number | string =>
+	typeof value === "boolean" ? (value ? "ON" : "OFF") : value;
+
+/** Returns a switch if a message, or its member `key`, is `ON` or `OFF`. */
+export function switchIfOnOff(payload: unknown, key: string): Control | undefined {
+	const state = isRecord(payload) ? payload[key] : payload;
+	return state === "ON" || state === "OFF" ? SWITCH : undefined;
+}

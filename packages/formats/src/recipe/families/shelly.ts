@@ -1,4 +1,5 @@
-import { BATTERY, type Family, HUMIDITY, type VendorRecipe } from "./family.ts";
+import type { CommandValue } from "@sensocto/protocol";
+import { BATTERY, type Family, type FamilyCommands, HUMIDITY, SWITCH, type VendorRecipe } from "./family.ts";
 
 const GEN_1: VendorRecipe = {
 	columns: {
@@ -32,6 +33,32 @@ const NOTIFICATION: VendorRecipe = {
 
 const EVENT: VendorRecipe = { rows: { path: "params" }, only: "!**" };
 
+const OUTPUT = /switch[_:](\d+)_output$/;
+
+const payload = (value: CommandValue): string =>
+	typeof value === "boolean" ? (value ? "on" : "off") : String(value);
+
+/** The relays and lights of the first generation, and the switches of the later ones, which need "MQTT control". */
+const COMMANDS: FamilyCommands = {
+	topics: /^shellies\/(?:.+\/)?(?:command|set)$|\/command\/[a-z\d]+:\d+$/,
+	routes: [
+		{
+			state: /^(?<channel>shellies\/[^/]+\/(?:relay|light|white|color)\/\d+)$/,
+			field: /^[a-z]+_\d+$/,
+			control: () => SWITCH,
+			topic: ({ channel }) => `${channel}/command`,
+			payload,
+		},
+		{
+			state: /^(?<prefix>.+)\/(?:events\/rpc|status\/switch:\d+)$/,
+			field: OUTPUT,
+			control: () => SWITCH,
+			topic: ({ prefix }, field) => `${prefix}/command/switch:${OUTPUT.exec(field)![1]}`,
+			payload,
+		},
+	],
+};
+
 /** Shelly. In the first generation, the unit of `temperature` can be a setting. */
 export const SHELLY: Family = {
 	recipes: [NOTIFICATION],
@@ -45,6 +72,7 @@ export const SHELLY: Family = {
 			vendor: STATUS,
 		},
 	],
+	commands: COMMANDS,
 	examples: [
 		{ topic: "shellies/plug/relay/0/power", payload: 4.5, signals: ["plug relay_0_power 4.5 W"] },
 		{

@@ -1,4 +1,14 @@
-import { BATTERY, CELSIUS, type DeviceTopic, type Family, HUMIDITY, type VendorRecipe } from "./family.ts";
+import {
+	BATTERY,
+	CELSIUS,
+	type DeviceTopic,
+	type Family,
+	type FamilyCommands,
+	HUMIDITY,
+	onOff,
+	SWITCH,
+	type VendorRecipe,
+} from "./family.ts";
 
 const SENSOR: VendorRecipe = {
 	time: { first_of: ["Time"] },
@@ -57,6 +67,21 @@ const topicsOf = (last: string, topic: Omit<DeviceTopic, "pattern">): DeviceTopi
 		}),
 	);
 
+/** A command has the name of its field, and the prefix `cmnd` in the place of `tele` or `stat`. */
+const COMMANDS: FamilyCommands = {
+	topics: /^cmnd\/|\/cmnd\/[^/]+$/,
+	routes: [
+		/^(?<before>)(?:tele|stat)(?<after>\/.+)\/(?:STATE|RESULT|DIMMER|POWER\d*)$/,
+		/^(?<before>.+\/)(?:tele|stat)(?<after>)\/(?:STATE|RESULT|DIMMER|POWER\d*)$/,
+	].map((state) => ({
+		state,
+		field: /^(?:POWER\d{0,2}|Dimmer)$/,
+		control: (_, field) => (field === "Dimmer" ? { kind: "number", min: 0, max: 100, step: 1 } : SWITCH),
+		topic: ({ after, before }, field) => `${before}cmnd${after}/${field}`,
+		payload: (value) => String(onOff(value)),
+	})),
+};
+
 /** Tasmota. Its messages state the units of temperature and pressure, which are settings. */
 export const TASMOTA: Family = {
 	recipes: [ZIGBEE, STATUS],
@@ -69,6 +94,7 @@ export const TASMOTA: Family = {
 		...topicsOf("(?<signal>POWER\\d*)", {}),
 		{ pattern: /^tasmota\/discovery\/|^cmnd\//, kind: "service" },
 	],
+	commands: COMMANDS,
 	examples: [
 		{
 			topic: "tele/plug/SENSOR",

@@ -1,4 +1,13 @@
-import { BATTERY, CELSIUS, type Family, HUMIDITY, type VendorRecipe } from "./family.ts";
+import {
+	BATTERY,
+	CELSIUS,
+	type Family,
+	type FamilyCommands,
+	HUMIDITY,
+	onOff,
+	switchIfOnOff,
+	type VendorRecipe,
+} from "./family.ts";
 
 const REPORT: VendorRecipe = {
 	time: { first_of: ["last_seen"] },
@@ -19,6 +28,22 @@ const REPORT: VendorRecipe = {
 	},
 };
 
+/** Every writable field is set by its name. A report does not show which fields those are, apart from a relay's `state`. */
+const COMMANDS: FamilyCommands = {
+	topics: /^zigbee2mqtt\/.+\/set(?:\/[^/]+)?$/,
+	routes: [
+		{
+			state: /^(?<device>zigbee2mqtt\/.+)$/,
+			field: /./,
+			control: (payload, field) =>
+				/^state(?:_\w+)?$/.test(field) ? switchIfOnOff(payload, field) : undefined,
+			topic: ({ device }) => `${device}/set`,
+			payload: (value, field) =>
+				JSON.stringify({ [field]: /^state(?:_|$)/.test(field) ? onOff(value) : value }),
+		},
+	],
+};
+
 /** Zigbee2MQTT. The unit of `voltage` depends on the device, so only an announcement states it. */
 export const ZIGBEE2MQTT: Family = {
 	topics: [
@@ -27,6 +52,7 @@ export const ZIGBEE2MQTT: Family = {
 		{ pattern: /^zigbee2mqtt\/(?:bridge\/|.+\/[gs]et(?:\/[^/]+)?$)/, kind: "service" },
 		{ pattern: /^(?<sensor>zigbee2mqtt)\/(?<device>.+)$/, vendor: REPORT },
 	],
+	commands: COMMANDS,
 	examples: [
 		{
 			topic: "zigbee2mqtt/cellar",

@@ -5,6 +5,7 @@ import type { JsonValue } from "../../json.ts";
 import { backpressureConfigSchema } from "../backpressure-schema.ts";
 import { controlSchema } from "../control-schema.ts";
 import { appliedFilter } from "./applied-filter.ts";
+import { deviceCommandSchema } from "./control-responses.ts";
 import { timeSchema } from "./response.ts";
 
 const instant = z.int().describe("Milliseconds since 1970.");
@@ -260,6 +261,14 @@ export const dataReceiptSchema = z
 			.describe("The sensors that received the values, if the body names devices of its own."),
 		connector_name: z.string().optional(),
 		backpressure_config: backpressureConfigSchema.optional().describe("Currently requested send interval."),
+		commands: z
+			.array(
+				deviceCommandSchema.extend({
+					sensor_id: z.string().optional().describe("Set for another sensor of the body."),
+				}),
+			)
+			.optional()
+			.describe("The commands that wait for the device. Absent if there are none."),
 	})
 	.meta({ examples: [{ accepted: 2 }] });
 

@@ -46,6 +46,9 @@ export const MAX_UNPAUSED_MS: number = 1_000 / RATE_BOUNDS.none.max;
 /** Maximum number of cached paces. There is one for each combination of window, level and load. */
 const MAX_PACES = 2_048;
 
+/** The pacing of an event, and of a control, whose sample may confirm a command. */
+const IMMEDIATELY: AttributePacing = { max_age_ms: 0, keep: "all" };
+
 const WHY: Record<AttentionLevel, string> = {
 	high: "in focus",
 	medium: "visible on a screen",
@@ -205,7 +208,7 @@ function pacings(
 ): Record<string, AttributePacing> | undefined {
 	let pacing: Record<string, AttributePacing> | undefined;
 	for (const attribute of record.store?.values() ?? []) {
-		const own = pacingOf(attribute, config);
+		const own = record.controls?.has(attribute.id) ? IMMEDIATELY : pacingOf(attribute, config);
 		if (own === undefined) continue;
 		pacing ??= {};
 		pacing[attribute.id] = own;
@@ -215,7 +218,7 @@ function pacings(
 
 function pacingOf({ meta, type }: Attribute, config: BackpressureConfig): AttributePacing | undefined {
 	if (meta.provenance === "derived") return undefined;
-	if (type.delivery === "event") return { max_age_ms: 0, keep: "all" };
+	if (type.delivery === "event") return IMMEDIATELY;
 	if (!config.paused || !isScarce(config.system_load ?? "normal", config.memory_protection_active))
 		return undefined;
 	const keep = type.waveform ? (`minmax@${SPARSE_HZ}` as const) : "latest";

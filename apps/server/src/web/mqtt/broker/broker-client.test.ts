@@ -20,6 +20,7 @@ it.skipIf(findProgram("mosquitto") === undefined)(
 			log: pino({ enabled: false }),
 			filters: ["meter"],
 			published: [],
+			controls: { commands: { offerTo: () => {} } },
 			discoveryPrefix: null,
 			identify: async () => OPEN,
 			installationIds: async () => ({ installation: "00000000", instance: "00000000" }),

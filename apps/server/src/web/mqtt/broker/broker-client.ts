@@ -2,6 +2,7 @@ import { backoffMs } from "@sensocto/protocol";
 import type { Release, Scope, Worker } from "@sensocto/supervision";
 import { withTimeout } from "../../../infrastructure/or-aborted.ts";
 import type { Identity } from "../../../policy/identity.ts";
+import type { MqttOutlet } from "../mqtt-outlet.ts";
 import { BrokerSession, type BrokerSessionContext } from "./broker-session.ts";
 import { connectToBroker, reasonOf } from "./connect-to-broker.ts";
 import type { InstallationIds } from "./installation-id.ts";
@@ -65,6 +66,11 @@ export class BrokerClient implements Worker {
 
 	get isConnected(): boolean {
 		return this.#session !== undefined;
+	}
+
+	/** The outlet of the connection, while there is one. */
+	get outlets(): MqttOutlet[] {
+		return this.#session === undefined ? [] : [this.#session.outlet];
 	}
 
 	/** The reason why the last connection has failed or ended. Undefined while connected. */

@@ -1,4 +1,5 @@
 import type { SensorEvent } from "@sensocto/formats/messages";
+import type { Control } from "@sensocto/protocol";
 import { LIMITS, SensoctoError } from "@sensocto/protocol";
 import type { IPublishPacket, MqttClient } from "mqtt";
 import { generate } from "mqtt-packet";
@@ -6,9 +7,12 @@ import type { Logger } from "pino";
 import type { Identity } from "../../../policy/identity.ts";
 import type { Acknowledgement } from "../../../storage/history/write/acknowledgement.ts";
 import { matchesFilter } from "../../payloads/topics/topic-filter.ts";
+import { isCommandTopic, publishedValue } from "../command-topics.ts";
+import { type MqttControls, MqttOutlet } from "../mqtt-outlet.ts";
 import { type MqttMessage, MqttSensors, type MqttSensorsContext } from "../mqtt-sensors.ts";
 import { OrderedAcks } from "../ordered-acks.ts";
 import { type JoinContext, reportingJoin } from "../reporting-join.ts";
+import { AnnouncedControls, CONTROL_ROOT } from "./announced-controls.ts";
 import { BrokerPublisher, type BrokerPublisherContext, isPublishedTopic } from "./broker-publisher.ts";
 import { QueuedMessages } from "./queued-messages.ts";
 
@@ -21,6 +25,12 @@ export interface BrokerSessionContext
 		Pick<BrokerPublisherContext, "clock" | "discoveryPrefix" | "liveValues" | "published"> {
 	readonly payloads: MqttSensorsContext["payloads"];
 	readonly log: Logger;
+	readonly controls: MqttControls;
+	/** See `MqttContext.receivesCommands`. */
+	receivesCommands(who: Identity, sensorId: string, isFeeding: boolean): boolean;
+	mayCommand(who: Identity, sensorId: string): boolean;
+	/** Returns whether a sensor has last been fed by MQTT, and has no connection now. */
+	isAbsentMqttSensor(sensorId: string): boolean;
 	/** The topic filters to read. */
 	readonly filters: readonly string[];
 	/** See `Sensors.markLate`. */
@@ -35,6 +45,10 @@ export interface BrokerSessionContext
 
 /** One established connection to a broker: the sensors that its messages feed, and the values published to it. */
 export class BrokerSession {
+	readonly outlet: MqttOutlet;
+	readonly #identity: Identity;
+	/** Undefined if nothing is announced to Home Assistant. */
+	readonly #controls: AnnouncedControls | undefined;
 	readonly #context: BrokerSessionContext;
 	readonly #client: MqttClient;
 	readonly #sensors: MqttSensors;
@@ -86,13 +100,42 @@ export class BrokerSession {
 		});
 		if (context.published.length > 0 && context.discoveryPrefix !== null)
 			this.#statusTopic = `${context.discoveryPrefix}/status`;
+		this.#identity = identity;
+		const fed = new Set<string>();
+		this.outlet = new MqttOutlet({
+			...context,
+			serves: (id) =>
+				(fed.has(id) || context.isAbsentMqttSensor(id)) &&
+				context.receivesCommands(identity, id, fed.has(id)),
+			// A reply among the queued messages would count as a backlog.
+			isSubscribed: () => !this.#isClosed && !this.#queued.isOpen,
+			publish: ({ payload, topic }) => client.publish(topic, payload),
+		});
+		if (context.discoveryPrefix !== null)
+			this.#controls = new AnnouncedControls({
+				...context,
+				identity,
+				instance: states.instance,
+				prefix: context.discoveryPrefix,
+				mayCommand: (id) => context.mayCommand(identity, id),
+				bufferedBytes: () => client.stream.writableLength,
+				retain: (topic, payload) => client.publish(topic, payload, { retain: retains }),
+				subscribe: (filter) => this.#subscribeToCommands(filter),
+				failed: () => client.stream.destroy(),
+			});
 		this.#sensors = new MqttSensors({
+			controls: context.controls,
+			deviceIsAwake: (id) => this.outlet.deviceIsAwake(id),
 			payloads: context.payloads,
 			identity,
 			replays: true,
 			asLate: (id, events) => markedLate(context, context.resolveForFeeding(identity, id), events),
-			join: reportingJoin(context, (id, isOwn) => this.#publisher.setOwn(id, isOwn)),
-			notify: () => {}, // The server writes to the broker only what MQTT_BROKER_PUBLISH selects.
+			join: reportingJoin(context, (id, isOwn) => {
+				this.#publisher.setOwn(id, isOwn);
+				if (isOwn) fed.add(id);
+				else fed.delete(id);
+			}),
+			notify: () => {}, // The broker gets only commands, and what MQTT_BROKER_PUBLISH or an owner selects.
 		});
 	}
 
@@ -128,7 +171,7 @@ export class BrokerSession {
 	async receive(packet: IPublishPacket): Promise<void> {
 		const { messageId, payload, qos, retain, topic } = packet;
 		if (this.#isClosed || (qos > 0 && this.#leavesMessages)) return;
-		const message = { payload, retain, topic, isQueued: this.#queued.includes(packet) };
+		const message = { payload, retain, topic, dup: packet.dup, isQueued: this.#queued.includes(packet) };
 		if (qos === 0) return void (await this.#take(message));
 		const acknowledgement = this.#context.acknowledgement(topic, payload);
 		this.#taking = this.#take(message, acknowledgement);
@@ -154,11 +197,15 @@ export class BrokerSession {
 		try {
 			if (isPublishedTopic(topic)) {
 				if (retain) this.#publisher.states?.adopt(topic, String(payload));
-			} else if (topic === this.#statusTopic) {
+				if (retain) this.#controls?.adopt(topic, String(payload));
+			} else if (topic.startsWith(`${CONTROL_ROOT}/`)) await this.#command(message);
+			else if (topic === this.#statusTopic) {
 				if (String(payload) !== "offline") this.#publisher.states?.repeat();
 			} else if (payload.length > LIMITS.frameBytes)
 				this.#rejected(topic, "The message is larger than 4 MB.");
-			else if (this.#isWanted(topic)) await this.#sensors.take(message, acknowledgement);
+			// The commands to devices, whether this server's or another program's, are neither samples nor orders.
+			else if (this.#isWanted(topic) && !isCommandTopic(topic))
+				await this.#sensors.take(message, acknowledgement);
 		} catch (error) {
 			if (error instanceof SensoctoError) {
 				this.#rejected(topic, error.message);
@@ -173,19 +220,42 @@ export class BrokerSession {
 		return null;
 	}
 
+	/** Carries out a command from Home Assistant, unless it may be old. It is never delivered again. */
+	async #command({ dup, isQueued, payload, retain, topic }: MqttMessage): Promise<void> {
+		const signal = this.#controls?.signalOf(topic);
+		if (signal === undefined || retain || isQueued || dup) return;
+		const valueFor = (control: Control): unknown => publishedValue(control, payload);
+		await this.#context.controls.requests
+			.command(this.#identity, { ...signal, valueFor, via: "Home Assistant" })
+			.catch((error: Error) => this.#rejected(topic, error.message));
+	}
+
+	/** A broker may deliver a message once for each filter that matches. With QoS 0, it queues none. */
+	#subscribeToCommands(filter: string): void {
+		const { filters, log } = this.#context;
+		if (filters.some((each) => matchesFilter(each, filter))) return;
+		this.#client.subscribe(filter, { qos: 0 }, (error) => {
+			if (error) log.warn({ filter, reason: error.message }, "failed to subscribe at the MQTT broker");
+		});
+	}
+
 	/** A resumed session may have messages for earlier filters. Brokers rewrite filters such as `$share/group/topic`. */
 	#isWanted(topic: string): boolean {
 		return this.#context.filters.some((filter) => filter.startsWith("$") || matchesFilter(filter, topic));
 	}
 
-	/** See {@link BrokerPublisher.refresh}. */
+	/** Publishes the changes that no sample reports, and the commands that have waited for this connection. */
 	refresh(): void {
-		if (!this.#isClosed) this.#publisher.refresh();
+		if (this.#isClosed) return;
+		this.#publisher.refresh();
+		this.#controls?.update();
+		this.#context.controls.commands.offerTo(this.outlet);
 	}
 
 	/** Clears the retained messages and closes the session, because its token is no longer valid. */
 	withdraw(): void {
 		this.#publisher.states?.clearAll();
+		this.#controls?.clearAll();
 		this.close();
 	}
 
@@ -193,6 +263,7 @@ export class BrokerSession {
 	close(): void {
 		this.#isClosed = true;
 		this.#publisher.close();
+		this.#controls?.close();
 		this.#sensors.close();
 	}
 

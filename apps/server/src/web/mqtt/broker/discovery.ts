@@ -85,8 +85,7 @@ export function discoveriesOf(
 				}),
 				...(type.delivery !== "event" && { expire_after: expiry }),
 			}),
-			device: { identifiers: [`sensocto_${idOf([sensorId])}`], name: sensorName },
-			origin: { name: "Sensocto" },
+			...deviceOf(sensorId, sensorName),
 		};
 		return [
 			{ topic: `${prefix}/${isSwitch ? "binary_sensor" : "sensor"}/${DISCOVERY_NODE}/${id}/config`, config },
@@ -99,8 +98,13 @@ export function discoveriesOf(
 	);
 }
 
+/** Returns the fields of a discovery message that assign its entity to a sensor's device. */
+export function deviceOf(sensorId: string, name: string): object {
+	return { device: { identifiers: [`sensocto_${idOf([sensorId])}`], name }, origin: { name: "Sensocto" } };
+}
+
 /** Returns a readable id in the characters that Home Assistant allows. The hash keeps similar ids apart. */
-function idOf(parts: readonly string[]): string {
+export function idOf(parts: readonly string[]): string {
 	const hash = createHash("sha256").update(JSON.stringify(parts)).digest("hex").slice(0, 12);
 	return `${parts
 		.join("_")

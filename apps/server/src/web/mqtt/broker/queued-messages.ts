@@ -28,7 +28,7 @@ export class QueuedMessages {
 		this.#until = isResumed ? clock.monotonic() + MAX_QUEUE_MS : Number.NEGATIVE_INFINITY;
 		if (!isResumed) return;
 		client.on("packetreceive", ({ cmd }) => {
-			if (cmd !== "pingresp" || !this.#isOpen) return;
+			if (cmd !== "pingresp" || !this.isOpen) return;
 			if (this.#count === this.#countAtPing) this.#until = Number.NEGATIVE_INFINITY;
 			else void this.#ping();
 		});
@@ -38,10 +38,11 @@ export class QueuedMessages {
 	/** Returns whether the next message may have been queued. A retained one responds to a subscription instead. */
 	includes({ qos, retain }: IPublishPacket): boolean {
 		if (qos > 0) this.#count += 1;
-		return this.#isOpen && !retain;
+		return this.isOpen && !retain;
 	}
 
-	get #isOpen(): boolean {
+	/** Whether further queued messages may follow. */
+	get isOpen(): boolean {
 		return this.#clock.monotonic() < this.#until;
 	}
 

@@ -1,9 +1,12 @@
 import type { Readings } from "@sensocto/formats/messages";
 import {
+	type CommandField,
+	commandFields,
 	DEVICE_TOPICS,
 	type DeviceTopic,
 	ENTITY_STATE,
 	ESPHOME_STATE,
+	ESPHOME_TOPIC,
 	findTime,
 	hasField,
 	isQuantity,
@@ -25,6 +28,7 @@ import {
 	LIMITS,
 	payloadProblem,
 	phrase,
+	readAttributeName,
 	SensoctoError,
 	valueAt,
 } from "@sensocto/protocol";
@@ -43,6 +47,11 @@ export interface Publication {
 	readonly status?: { readonly sensorIds: readonly string[]; readonly isOnline: boolean };
 	/** Whether the device also publishes these readings on another topic by default. */
 	readonly isCopy?: boolean;
+	/** The signals of a sensor for which its device takes commands. */
+	readonly commandable?: {
+		readonly sensorId: string;
+		readonly signals: readonly (CommandField & { readonly attributeId: string })[];
+	};
 }
 
 /** The entities that the sender has announced by Home Assistant discovery. */
@@ -88,8 +97,10 @@ export function readPublication(
 	const states = entities.filter(({ stateTopic }) => stateTopic === topic);
 	const plain = withPlainStates(value, translated(states, message));
 	const entity = isRecord(value) || Array.isArray(value) ? undefined : entityOf(topic, message, announced);
-	if (entity?.isEsphome && feedsOwnSensor(entity, plain, message, announced))
-		return readEntity(entity, plain, message, entities);
+	if (entity?.isEsphome && feedsOwnSensor(entity, plain, message, announced)) {
+		readEntity(entity, plain, message, entities);
+		return commandableIn(ESPHOME_TOPIC, plain, message, message.device(entity.base, entity.path).id);
+	}
 	const publication =
 		readAvailability(topic, value, entities) ??
 		readDeviceTopic(topic, plain, message, entities) ??
@@ -231,9 +242,26 @@ function readDeviceTopic(
 		const reader = new JsonReader(message, { sensorId, vendor: withAnnounced(family, entities, name) });
 		if (name === undefined) reader.document(value);
 		else reader.value(name, value);
-		return { isCopy: family.isCopy === true };
+		return { isCopy: family.isCopy === true, ...commandableIn(family, value, message, sensorId) };
 	}
 	return undefined;
+}
+
+/** Returns the signals that a family's message has fed, and for which the device takes commands. */
+function commandableIn(
+	family: DeviceTopic,
+	value: unknown,
+	message: Readings,
+	sensorId: string,
+): Publication {
+	const { columns } = message.sensor(sensorId);
+	const signals = commandFields(family, message.topic, columns.fields(), value).flatMap((each) => {
+		// A sensor that is named after its topic needs no record of it.
+		if (each.control === undefined && sensorId === message.topic) return [];
+		const attributeId = readAttributeName(columns.get(each.field)!.target ?? each.field)?.id;
+		return attributeId === undefined ? [] : { ...each, attributeId };
+	});
+	return signals.length === 0 ? {} : { commandable: { sensorId, signals } };
 }
 
 /** A device's own announcement is more precise than the recipe of its family. */
