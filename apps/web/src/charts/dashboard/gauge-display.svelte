@@ -40,7 +40,7 @@ const lines = $derived(alarms.filter(({ value }) => value >= scale[0] && value <
 				<path class="alarm" d="M{point(share, 72)}L{point(share, 95)}" data-testid="alarm-line" />
 			{/each}
 		</svg>
-		<div class="number"><ReadingNumber {reading} {alarms} /></div>
+		<div class="number"><ReadingNumber {reading} {alarms} hasUnitBelow /></div>
 		<p class="limits" aria-hidden="true">
 			<span>{significantText(scale[0])}</span>
 			<span>{significantText(scale[1])}</span>
@@ -53,8 +53,8 @@ const lines = $derived(alarms.filter(({ value }) => value >= scale[0] && value <
 <style>
 .dial {
 	--width: min(100cqw, (100cqh - 1.4em) * 200 / 122);
-	--number-height: calc(0.25 * var(--width));
-	--number-width: calc(0.62 * var(--width));
+	--number-height: calc(0.23 * var(--width));
+	--number-width: calc(0.58 * var(--width));
 	position: relative;
 	margin: auto auto 0;
 	text-align: center;
@@ -78,9 +78,7 @@ path {
 
 .number {
 	position: absolute;
-	inset: 34% 15% 20%;
-	display: grid;
-	align-content: center;
+	inset: 33% 17% auto;
 }
 
 .limits {

@@ -2,18 +2,25 @@
 import { readingText } from "../trend/value-scale.ts";
 import { type AlarmLine, colorOf, type Reading } from "./reading.ts";
 
+interface Props {
+	reading: Reading;
+	alarms: readonly AlarmLine[];
+	hasUnitBelow?: boolean;
+}
+
 /** A number and its unit, as large as `--number-height` and `--number-width` allow. */
-const { reading, alarms }: { reading: Reading; alarms: readonly AlarmLine[] } = $props();
+const { reading, alarms, hasUnitBelow = false }: Props = $props();
 
 /** The size does not change between 9.9 and 10.0. */
 const MIN_CHARACTERS = 4;
 
 const text = $derived(reading.text ?? readingText(reading.value, reading.decimals).replace("-", "−"));
-const widthEm = $derived(0.62 * Math.max(MIN_CHARACTERS, text.length) + 0.27 * reading.unit.length + 0.1);
+const unitEm = $derived(hasUnitBelow ? 0 : 0.27 * reading.unit.length + 0.1);
+const widthEm = $derived(0.62 * Math.max(MIN_CHARACTERS, text.length) + unitEm);
 </script>
 
 <p style:--ems={widthEm} style:color={colorOf(reading, alarms, "--text-0")} data-testid="panel-value">
-	<b>{text}</b> <small>{reading.unit}</small>
+	<b>{text}</b> <small class:block={hasUnitBelow}>{reading.unit}</small>
 </p>
 
 <style>

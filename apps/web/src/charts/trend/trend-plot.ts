@@ -88,7 +88,7 @@ export class TrendPlot {
 	show(frame: TrendFrame): void {
 		this.#frame = frame;
 		const { axes, backdrop, data } = frame;
-		const isDense = data.x.length > this.#plot.width / 2;
+		const isDense = data.x.length > this.#plot.width * (frame.isBold ? 1.5 : 0.5);
 		const sparsePx = frame.isBold ? BOLD_LINE_PX : LINE_PX;
 		const linePx = (isDense ? DENSE_LINE_PX : sparsePx) * (backdrop.scale ?? 1);
 		for (const series of this.#plot.series) series.width = linePx;

@@ -2,10 +2,13 @@ import { type Lane, readLanes, writeLanes } from "@sensocto/protocol";
 import { expect, it } from "vitest";
 import {
 	changed,
+	duplicated,
 	grouped,
 	moved,
+	numbered,
 	overlaid,
 	separated,
+	shownAs,
 	withFilter,
 	without,
 	withSignals,
@@ -24,6 +27,27 @@ it.each([
 		"replaces limits with a span",
 		(lanes) => withSpans(lanes, new Map([["s/a", 200 / 3]])),
 		"a|b;span=66.7,c,d",
+	],
+	[
+		"narrows a lane that becomes a gauge",
+		(lanes) => shownAs(lanes, "s/c", "gauge"),
+		"a|b;min=0,c;gauge;width=1,d",
+	],
+	[
+		"keeps a width that the user has chosen",
+		(lanes) => shownAs(changed(lanes, "s/c", { width: 3 }), "s/c", "bar"),
+		"a|b;min=0,c;bar;width=3,d",
+	],
+	["copies the partner of XY", (lanes) => shownAs(lanes, "s/c", "xy", "s/d"), "a|b;min=0,c|d;xy;width=2,d"],
+	[
+		"changes one of two lanes of a signal",
+		(lanes) => shownAs(numbered(duplicated(lanes, "s/c")), "s/c#2", "value"),
+		"a|b;min=0,c,c;value;width=1,d",
+	],
+	[
+		"does not split XY when it groups",
+		(lanes) => grouped(shownAs(lanes, "s/a", "xy"), (key) => key),
+		"a|b;min=0;xy;width=2,c,d",
 	],
 	["enlarges a lane", (lanes) => changed(lanes, "s/c", { isTall: true }), "a|b;min=0,c;tall,d"],
 	[
@@ -60,4 +84,13 @@ it.each<[string, (lanes: readonly Lane[]) => Lane[]]>([
 ])("keeps the other settings when %s is set and taken back", (_, change) => {
 	const text = "a;tall;min=1;max=2;log;hide=1;filter=-x,b;max=40;spectrogram;filter";
 	expect(writeLanes(change(readLanes(text, "s")), "s")).toBe(text);
+});
+
+it("gives repeats distinct keys, which stay with their lanes", () => {
+	const keysOf = (text: string, before?: string[]): string[] =>
+		numbered(readLanes(text, "s"), before).flatMap(({ signals }) => signals);
+	expect(keysOf("a,b|a,a")).toEqual(["s/a", "s/b", "s/a#2", "s/a#3"]);
+	expect(keysOf("a,a", ["s/a#2", "s/a"])).toEqual(["s/a#2", "s/a"]);
+	expect(keysOf("a,a,a", ["s/a", "s/a", "s/a#2"])).toEqual(["s/a", "s/a#3", "s/a#2"]);
+	expect(keysOf("a,b", ["s/a#2", "s/a"])).toEqual(["s/a", "s/b"]);
 });

@@ -16,6 +16,7 @@ import { type PanelGroup, panelGroups } from "../../../charts/trend/panel-groups
 import { distinctNames } from "../../../stores/shown-names.ts";
 import { readableName, sentenceCase } from "../../../text/readable-name.ts";
 import { filteredUnit } from "../filter/filtered-unit.ts";
+import { isCard } from "./view.ts";
 
 /** A signal of a view that exists, and that the user may see. */
 export interface ViewerSignal extends SignalId {
@@ -36,6 +37,9 @@ export interface ViewerSignal extends SignalId {
 	/** Set if it is not shown in its own way. */
 	readonly kind: Lane["kind"];
 }
+
+/** The colours of a dashboard's signals. Red is that of an alarm there, and grey that of an overdue value. */
+const CALM_TOKENS = ["--s1", "--s3", "--s5", "--s2", "--s7", "--s6", "--s8"];
 
 /** Whether a signal is shown as a map or a figure. */
 export const hasFigure = (type: AttributeType): boolean =>
@@ -134,7 +138,11 @@ export function viewerSignals(
 	});
 	// A colour that the owner has chosen takes precedence.
 	const ranked = signals.toSorted((a, b) => Number(!a.attribute.color) - Number(!b.attribute.color));
-	const tokens = distinctTokens(ranked.map(({ token }) => token));
+	const hasCards = [...lanes.values()].some(({ kind }) => isCard(kind));
+	const distinct = distinctTokens(ranked.map(({ token }) => token));
+	const tokens = ranked.map(({ attribute }, index) =>
+		hasCards && !attribute.color ? CALM_TOKENS[index % CALM_TOKENS.length] : distinct[index],
+	);
 	const keys = Map.groupBy(lanes.keys(), plainKey);
 	const placed = ranked.flatMap((signal, index) =>
 		(keys.get(signal.key) ?? [signal.key]).map((key) =>
