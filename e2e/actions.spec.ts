@@ -1,6 +1,6 @@
 import type { Locator, Page } from "@playwright/test";
 import type { RoomView } from "@sensocto/protocol";
-import { viewKey } from "../apps/web/src/features/viewer/saved/saved-view.ts";
+import { storageKey, viewKey } from "../apps/web/src/features/viewer/saved/browser-views.ts";
 import { graveFindings } from "./fixtures/axe-violations.ts";
 import { Course } from "./fixtures/course.ts";
 import { confirmSignInLink } from "./fixtures/sign-in.ts";
@@ -153,9 +153,13 @@ test.describe("on a server of its own", () => {
 	});
 
 	test("the rest of a double click does not reach the next row", async ({ page, platform }) => {
-		const put = (name: string) =>
-			platform.api("/api/me/preferences", "PATCH", { ui_state: { [viewKey(name)]: "/compare" } });
-		for (const name of ["First", "Second"]) await put(name);
+		// Only a view in the browser's storage is deleted without a question.
+		const { user } = await platform.api<{ user: { id: string } }>("/api/me");
+		const views = JSON.stringify({ [viewKey("First")]: "/compare", [viewKey("Second")]: "/compare" });
+		await page.addInitScript(
+			([key, value]) => localStorage.setItem(key!, value!),
+			[storageKey(user.id), views],
+		);
 		await page.goto("/?view=live");
 		await page
 			.getByRole("button", { name: /^Delete (First|Second)/ })

@@ -87,16 +87,20 @@ test("a saved view is replaced, found and deleted, beside another tab's view", a
 	await open(page, platform, "kept");
 	await save("Save");
 	await platform.api("/api/me/preferences", "PATCH", { ui_state: { "view:Day": "/compare" } });
+	await expect(page.getByRole("heading", { level: 1 })).toHaveText("Night");
+	await page.goBack();
+	await expect(page).toHaveURL(/sensors\/kept/);
+	await expect(page.getByTestId("range-statistics")).toContainText(/max\s*≈?\s*\d/);
 	await select(page, 0.2, 0.4);
 	await page.getByTestId("zoom-selection").click();
 	await save("Replace");
 
 	await page.goto("/");
-	const links = page.getByRole("region", { name: "Saved views" }).getByRole("link");
+	const links = page.getByRole("region", { name: "Saved views" }).locator("li a");
 	await expect(links).toHaveText(["Day", "Night"]);
-	await press(page, "Delete Night");
-	await expect(links).toHaveText(["Day"]);
-	await press(page, "Undo");
+	await press(page, "Delete Day");
+	await press(page, "Delete");
+	await expect(links).toHaveText(["Night"]);
 	await page.keyboard.press("Control+k");
 	await page.getByTestId("palette-input").fill("nig");
 	await page.getByRole("option", { name: "Night" }).click();

@@ -7,7 +7,9 @@ import { DEFAULT_DETAILS } from "../domain/rooms/room-resources.ts";
 import type { RoomRows } from "../domain/rooms/room-rows.ts";
 import type { RoomStore } from "../domain/rooms/room-store.ts";
 import type { RoomSharing } from "../domain/rooms/sharing/room-sharing.ts";
+import type { ViewStore } from "../domain/views/view-store.ts";
 import type { Retries } from "../infrastructure/retries.ts";
+import { DEMO_DASHBOARD } from "./demo-dashboard.ts";
 import { DEMO_FORMULA } from "./demo-formula.ts";
 import { type DemoSessionsContext, storeDemoSessions } from "./demo-sessions.ts";
 import type { SimulatorManager } from "./simulator-manager.ts";
@@ -30,10 +32,12 @@ export interface DemoRoomContext extends DemoSessionsContext {
 	readonly rows: Pick<RoomRows, "ids">;
 	readonly sharing: Pick<RoomSharing, "addUnowned">;
 	readonly store: Pick<RoomStore, "find" | "make">;
+	/** Undefined unless the scenario `demo` runs, whose sensors the dashboard shows. */
+	readonly views: Pick<ViewStore, "add" | "of"> | undefined;
 }
 
 /**
- * Sets up the demo room in the background: the room with its simulated people, a formula, and then their earlier sessions.
+ * Sets up the demo room in the background: the room with its simulated people, a formula and a dashboard, and then their earlier sessions.
  *
  * Each step is recorded when it is complete and is never repeated, so whatever the user deletes stays deleted. A later
  * start adds only the sessions of the time that has passed.
@@ -84,7 +88,7 @@ export class DemoRoom implements Worker {
 	}
 
 	async #createRoom(scenario: Scenario): Promise<void> {
-		const { database, formulas, owner, rows, sharing, store } = this.#context;
+		const { database, formulas, owner, rows, sharing, store, views } = this.#context;
 		const details = {
 			...DEFAULT_DETAILS,
 			name: "Demo room (simulated)",
@@ -96,6 +100,8 @@ export class DemoRoom implements Worker {
 		if (room !== undefined) for (const id of sensorIdsOf(scenario)) await sharing.addUnowned(room, id);
 		const hasFormula = formulas.of(await owner()).some(({ name }) => name === DEMO_FORMULA.name);
 		if (!hasFormula) await formulas.add(await owner(), DEMO_FORMULA);
+		const hasDashboard = (await views?.of(await owner()))?.some(({ name }) => name === DEMO_DASHBOARD.name);
+		if (!hasDashboard) await views?.add(await owner(), DEMO_DASHBOARD);
 		await database.get().kysely.insertInto("demo_room_steps").values({ step: "room" }).execute();
 	}
 }

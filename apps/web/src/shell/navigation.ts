@@ -74,6 +74,8 @@ export const SECTIONS = [
 const PART_OF: Partial<Record<PageName, PageName>> = {
 	sensor: "sensors",
 	compare: "sensors",
+	view: "home",
+	"new-dashboard": "sensors",
 	statistics: "sensors",
 	formula: "formulas",
 	messages: "sensors",

@@ -10,7 +10,7 @@ import {
 	type SharedCursor,
 	type SharedPacer,
 } from "@sensocto/protocol";
-import type { RunningSession } from "@sensocto/protocol/schemas";
+import type { RoomDashboard, RunningSession } from "@sensocto/protocol/schemas";
 import { untrack } from "svelte";
 import { SvelteMap, SvelteSet } from "svelte/reactivity";
 import { withDemoNames } from "../../api/demo-names.ts";
@@ -52,6 +52,8 @@ export class RoomSession {
 	readonly sensorIds = new SvelteSet<string>();
 	readonly isLobby: boolean;
 	readonly annotations: RoomAnnotations;
+	/** The saved view that the room shows; undefined until `followDashboard` has loaded it. */
+	dashboard = $state.raw<RoomDashboard | null>();
 	/** The same people as the server has sent them. */
 	readonly #present = new Map<string, PresentPerson>();
 	#room = $state.raw<RoomView | undefined>(undefined);

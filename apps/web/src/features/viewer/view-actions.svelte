@@ -21,7 +21,9 @@ let { viewer, title, isAdding = $bindable(false) }: Props = $props();
 <CleanEeg {viewer} class="btn btn-sm phone:hidden" />
 <AddSignals view={viewer.view} bind:isOpen={isAdding} />
 {#if viewer.view.lanes.length > 0}
-	<SaveView href={clockHref} suggestedName={title} />
+	{#if viewer.view.saved === undefined}
+		<SaveView {viewer} suggestedName={title} />
+	{/if}
 	<DialogButton label="More actions for this view" icon={Ellipsis} testid="view-menu">
 		{#snippet children(close)}
 			<ViewMenu {viewer} {title} href={clockHref()} {close} />

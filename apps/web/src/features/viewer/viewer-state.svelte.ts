@@ -50,7 +50,8 @@ export class ViewerState {
 	/** The factor by which a dashboard on a large screen enlarges its text. */
 	scale = $state(1);
 
-	readonly isWall: boolean = $derived(router.query.get("wall") === "1");
+	readonly #isEmbedded: boolean;
+	readonly isWall: boolean = $derived.by(() => this.#isEmbedded || router.query.get("wall") === "1");
 
 	/** Whether the lanes are cards in a grid, instead of rows above one time axis. */
 	readonly isDashboard: boolean = $derived.by(() =>
@@ -119,8 +120,10 @@ export class ViewerState {
 	/**
 	 * @param ownId the sensor whose signals are shown unless the URL names others
 	 * @param saved returns the view whose lanes and time range apply unless the URL has others
+	 * @param isEmbedded whether it is part of another page, where it has no controls, like a wall display
 	 */
-	constructor(ownId?: string, saved: () => ViewContent | undefined = () => undefined) {
+	constructor(ownId?: string, saved: () => ViewContent | undefined = () => undefined, isEmbedded = false) {
+		this.#isEmbedded = isEmbedded;
 		this.view = new ShownView(ownId, saved);
 		this.arranging = new LaneArranging(this.view);
 		this.timeline = new Timeline(this.view);

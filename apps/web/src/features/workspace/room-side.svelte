@@ -25,7 +25,9 @@ const TICK_MS = 500;
 /** Delay before the unused panels are loaded, in ms. Their playlists can also be edited during an outage. */
 const PRELOAD_AFTER_MS = 3_000;
 
-const surfaces = $derived(enabledSurfaces(live.room));
+const enabled = $derived(enabledSurfaces(live.room));
+/** The dashboard takes the place of the signals. */
+const surfaces = $derived(enabled.filter(({ name }) => name !== "dashboard"));
 /** The surfaces that the user has opened or that have been in use. They stay, so that the panel does not jump. */
 const opened = new SvelteSet<string>();
 $effect(() => {
@@ -55,9 +57,12 @@ $effect(() => {
 /** The surface that takes the main area of a wide screen. */
 const main = $derived(pictures.find(({ name }) => name === (router.query.get("panel") ?? lastUsed)));
 const offered = $derived([
-	...(main ? [{ name: "signals", label: "Signals" }] : []),
+	...(main || panel === "dashboard" ? [{ name: "signals", label: "Signals" }] : []),
 	...surfaces.filter(
 		(surface) => surface !== main && (unused.includes(surface) || pictures.includes(surface)),
+	),
+	...enabled.filter(
+		({ name }) => name === "dashboard" && name !== panel && (live.dashboard || live.mayChange),
 	),
 ]);
 

@@ -31,9 +31,12 @@ shareVerdictStyle(() => ({ isPaced: live.isPaced, isPlain: !live.isLobby && !liv
 // Report the current view, so that other users can see it and follow.
 $effect(() => live.look({ panel: panel === "signals" ? (lens?.id ?? null) : panel }));
 
+const hasDashboard = $derived(panel === "dashboard" && !live.isLobby);
 const panels = $derived([
 	{ id: "signals", label: "Signals" },
-	...enabledSurfaces(live.room).map(({ label, name }) => ({ id: name, label: word(label) })),
+	...enabledSurfaces(live.room)
+		.filter(({ name }) => name !== "dashboard" || live.dashboard || hasDashboard)
+		.map(({ label, name }) => ({ id: name, label: word(label) })),
 	{ id: "people", label: "Members" },
 ]);
 
@@ -63,11 +66,23 @@ const side = new StoredNumber("room-side", 340);
 <div
 	class="room"
 	class:folded={isFolded}
-	class:on-surface={findSurface(panel) !== undefined}
-	data-panel={isFolded ? "signals" : panel}
+	class:on-surface={findSurface(panel) !== undefined && !hasDashboard}
+	data-panel={isFolded || hasDashboard ? "signals" : panel}
 	style:--side="{side.value}px"
 >
-	<div class="signals">{@render children()}</div>
+	<div class="signals">
+		{#if hasDashboard}
+			<div class="page">
+				<OnDemand load={() => import("../rooms/surfaces/dashboard/dashboard-panel.svelte")}>
+					{#snippet children(DashboardPanel)}
+						<DashboardPanel {live} />
+					{/snippet}
+				</OnDemand>
+			</div>
+		{:else}
+			{@render children()}
+		{/if}
+	</div>
 	{#if !isFolded}
 		<div class="edge">
 			<Divider label="Side panel width" min={280} max={900} bind:width={side.value} />
@@ -189,6 +204,12 @@ aside {
 		padding-inline: 6px;
 		border-color: transparent;
 		border-radius: 12px;
+	}
+
+	/* With a dashboard, six sections share the bar. */
+	.bar:has(> :nth-child(6)) .chip {
+		padding-inline: 3px;
+		font-size: 12px;
 	}
 }
 </style>

@@ -124,7 +124,7 @@ $effect(() => {
 			{:else if directory.sensors.length > 0}
 				<a class="btn justify-self-start" href="/sensors?connect">Connect a device</a>
 			{/if}
-			<SavedViewList />
+			<SavedViewList offersFirst={directory.sensors.length > 0} />
 			<SensorConsole />
 		{:else}
 			<!-- The demo's lines arrive seconds after the first start, and must not move its main button. -->

@@ -3,6 +3,7 @@ import { accountApi, type MyData } from "../../api/account-api.ts";
 import { type ActionOptions, Attempt } from "../../api/attempt.svelte.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
 import { privacy } from "../../features/privacy/privacy.svelte.ts";
+import SavedViewList from "../../features/viewer/saved/saved-view-list.svelte";
 import { person } from "../../stores/account/me.svelte.ts";
 import { dateTimeText } from "../../text/date-text.ts";
 import { numberText } from "../../text/number-text.ts";
@@ -59,6 +60,7 @@ function usageText({ limit, used }: MyData["usage"]["bytes"], unit = 1): string 
 		{#if person.me?.is_guest === false}
 			<OwnFormulas />
 		{/if}
+		<SavedViewList />
 		<SettingsCard title="Access to your history">
 			<ul data-testid="reads">
 				{#each data.reads as entry}

@@ -10,6 +10,7 @@ import RecordButton from "../../features/recordings/record-button.svelte";
 import AnnotateButton from "../../features/rooms/annotations/annotate-button.svelte";
 import { RoomKinds } from "../../features/rooms/kinds/room-kinds.svelte.ts";
 import { RoomSession } from "../../features/rooms/room-session.svelte.ts";
+import { followDashboard } from "../../features/rooms/surfaces/dashboard/follow-dashboard.svelte.ts";
 import { remember, remembered } from "../../features/sensing/remembered.ts";
 import SessionNotice from "../../features/sessions/session-notice.svelte";
 import OwnSharing from "../../features/workspace/own-sharing.svelte";
@@ -47,6 +48,7 @@ $effect(() => {
 });
 const live = $derived(new RoomSession(roomId));
 $effect(() => live.open());
+followDashboard(() => live);
 
 const { mayChange, mayWrite, room, sensors, takesPart } = $derived(live);
 const lens = $derived(params.lens === undefined ? undefined : findLens(params.lens));
@@ -213,7 +215,7 @@ const join = () => joining.run(() => roomApi.joinOpen(roomId));
 	<PageHeader
 		title={room.name}
 		sub={session.announced ? "not connected" : peopleHere(live)}
-		time={sensors.length > 0}
+		time={sensors.length > 0 && router.query.get("panel") !== "dashboard"}
 		back={course?.value
 			? { href: roomHref(roomId), label: room.name }
 			: { href: "/rooms", label: word("Rooms") }}

@@ -26,6 +26,7 @@ const media = $derived(meeting.media);
 const views = $derived([
 	{ name: "people", label: "People" },
 	...enabledSurfaces(room)
+		.filter(({ name }) => name !== "dashboard" || live.dashboard || live.mayChange)
 		.toReversed()
 		.map(({ label, name }) => ({ name, label: word(label) })),
 	{ name: "signals", label: "All signals" },
@@ -66,7 +67,7 @@ function shareScreen(close: () => void): void {
 			{/if}
 		</div>
 		{#if live.mayChange}
-			<p>Everyone follows you to a video or a 3D scene, and sees the pacer when it starts.</p>
+			<p>Everyone follows you to a video, a 3D scene or a dashboard, and sees the pacer when it starts.</p>
 		{/if}
 		<div class="modal-action flex-wrap">
 			{#if chosen !== undefined}

@@ -72,8 +72,8 @@ const tiles = $derived(callTiles(call, directory.sensors, (id) => live.people.ge
 const screen = $derived(tiles.findLast(({ other }) => other?.view.screen_enabled));
 
 const surfaces = $derived(enabledSurfaces(room).map(({ name }) => name));
-/** On the stage, the pacer is the centre of the circle. */
-const panels = $derived(surfaces.filter((name) => name !== "pacer"));
+/** On the stage, the pacer is the centre of the circle. The dashboard has no sound, and loads only when it is shown. */
+const panels = $derived(surfaces.filter((name) => name !== "pacer" && name !== "dashboard"));
 const shared = $derived.by(() => {
 	const media = surfaces.includes("media") ? live.surface<SharedMedia>("media") : undefined;
 	const item = media?.items.find(({ id }) => id === media.player.item_id);
@@ -86,7 +86,11 @@ const shared = $derived.by(() => {
 		isVideoPlaying: hasVideo && media?.player.state === "playing",
 		isSceneControlled: hasScene && scene.control.holder !== null,
 		hasOnlyDevices: !live.guided && live.sensors.length > 0 && peopleOf(live.sensors).length === 0,
-		followable: [...(hasVideo ? ["media"] : []), ...(hasScene ? ["object3d"] : [])],
+		followable: [
+			...(hasVideo ? ["media"] : []),
+			...(hasScene ? ["object3d"] : []),
+			...(live.dashboard ? ["dashboard"] : []),
+		],
 		people: [...live.people.values()],
 	});
 });
@@ -143,6 +147,8 @@ $effect(() => {
 		{/each}
 		{#if view === "signals"}
 			<StageSignals {live}>{@render signals?.()}</StageSignals>
+		{:else if view === "dashboard"}
+			<SurfacePanel name={view} {live} mayForce={live.mayChange} {clock} {now} />
 		{:else if view === "screen" && screen && call}
 			<ul class="grid flex-1">
 				{#key screen.key}

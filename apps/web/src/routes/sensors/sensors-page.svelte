@@ -89,6 +89,7 @@ function sort(key: SortKey): void {
 		</button>
 		<a class="btn btn-sm" href="/recordings">Recordings</a>
 		<a class="btn btn-sm" href="/compare">Compare signals</a>
+		<a class="btn btn-sm" href="/views/new">New dashboard</a>
 	{/if}
 	<a class="btn btn-sm" href="/messages">Unrecognised messages</a>
 	<ImportFiles />

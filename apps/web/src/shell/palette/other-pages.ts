@@ -13,7 +13,7 @@ type InNavigation = (typeof SECTIONS)[number]["tabs"][number]["page"];
 
 /** The pages about one thing. The search finds that thing, or the page that lists it. */
 type WithId =
-	"person" | "practice" | "report" | "room" | "room-settings" | "sensor" | "session" | "statistics";
+	"person" | "practice" | "report" | "room" | "room-settings" | "sensor" | "session" | "statistics" | "view";
 
 /** The type makes a new page an error until the navigation or the search has it. */
 export const OTHER_PAGES: Readonly<Record<Exclude<PageName, PublicPage | InNavigation | WithId>, OtherPage>> =
@@ -24,6 +24,7 @@ export const OTHER_PAGES: Readonly<Record<Exclude<PageName, PublicPage | InNavig
 		board: { href: "/board", title: "Connect a board", detail: "Arduino, USB, Bluetooth" },
 		messages: { href: "/messages", title: "Unrecognised messages", detail: "map MQTT topics to signals" },
 		compare: { href: "/compare", title: "Signal viewer", detail: "compare signals side by side" },
+		"new-dashboard": { href: "/views/new", title: "New dashboard", detail: "action" },
 		formula: { href: "/formulas/new", title: "New formula", detail: "action" },
 		conditions: { href: "/conditions", title: "Results by condition", detail: "page" },
 		// This page needs a ticket, which the form on Rooms asks for.

@@ -41,7 +41,7 @@ export function foundItem(found: Found): PaletteItem {
 	const item = {
 		id: `${found.kind} ${found.id}`,
 		title: found.title,
-		detail: word(found.kind),
+		detail: word(found.kind === "view" ? "saved view" : found.kind),
 		href: found.path,
 	};
 	if (!isSensor(found)) return item;

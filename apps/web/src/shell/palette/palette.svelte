@@ -27,8 +27,8 @@ const own = $derived(
 // Every page contains the palette, so the saved views load on demand.
 const saved = new LoadedCode(() => import("../../features/viewer/saved/saved-views.svelte.ts"));
 const views = $derived(
-	(saved.value?.savedViews.all ?? []).map(({ href, name }) => ({
-		id: `view:${name}`,
+	(saved.value?.savedViews.all ?? []).map(({ href, id, name }) => ({
+		id: ["view", id ?? name].join(" "),
 		title: name,
 		detail: word("saved view"),
 		href,
@@ -36,9 +36,10 @@ const views = $derived(
 );
 const topicModule = new LoadedCode(() => import("./topic-items.ts"));
 const topics = $derived(text.trim() === "" ? [] : (topicModule.value?.topicItems() ?? []));
+const foundViews = $derived(matching(views, text));
 const items = $derived([
-	...matching(views, text),
-	...found,
+	...foundViews,
+	...found.filter((item) => !foundViews.some(({ id }) => id === item.id)),
 	...matching(own, text),
 	...matching(topics, text),
 ]);

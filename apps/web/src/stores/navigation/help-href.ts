@@ -14,6 +14,7 @@ export const HELP_OF_PAGE: Partial<Record<PageName, string>> = {
 	lobby: "rooms#the-lobby",
 	messages: "http-and-mqtt#unrecognised-messages",
 	"my-data": "privacy#my-data",
+	"new-dashboard": "viewer#keeping-a-view",
 	"new-room": "guide-group-host",
 	people: "practice#people",
 	progress: "practice#progress",
@@ -29,6 +30,7 @@ export const HELP_OF_PAGE: Partial<Record<PageName, string>> = {
 	statistics: "statistics",
 	sessions: "sessions#sessions",
 	settings: "web-ui#preferences",
+	view: "viewer#keeping-a-view",
 };
 
 /** Returns the URL of the help for a page, or of the manual's contents. */

@@ -4,7 +4,7 @@ export type PageName =
 	| ("person" | "sense" | "rooms" | "room" | "new-room" | "room-settings" | "join-ticket" | "mobile-link")
 	| ("my-data" | "compare" | "recordings" | "messages" | "playground" | "realitykit" | "iroh-gossip")
 	| ("alarms" | "conditions" | "help" | "people" | "progress" | "report" | "session" | "sessions")
-	| ("board" | "other-device" | "practice" | "statistics" | "formulas" | "formula")
+	| ("board" | "other-device" | "practice" | "statistics" | "formulas" | "formula" | "view" | "new-dashboard")
 	| PublicPage;
 
 /** Pages for users who are not signed in. */
@@ -38,6 +38,8 @@ const ROUTES: readonly { pattern: string; page: PageName }[] = [
 	{ pattern: "/formulas", page: "formulas" },
 	{ pattern: "/formulas/:id", page: "formula" },
 	{ pattern: "/compare", page: "compare" },
+	{ pattern: "/views/new", page: "new-dashboard" },
+	{ pattern: "/views/:id", page: "view" },
 	{ pattern: "/recordings", page: "recordings" },
 	{ pattern: "/conditions", page: "conditions" },
 	{ pattern: "/reports/:id", page: "report" },

@@ -1,11 +1,12 @@
 import { LOBBY_ROOM_ID, type RoomView } from "@sensocto/protocol";
+import { dashboard } from "./dashboard/dashboard-surface.ts";
 import { media } from "./media/media-surface.ts";
 import { object3d } from "./object3d/object3d-surface.ts";
 import { pacer } from "./pacer/pacer-surface.ts";
 import type { Surface } from "./surface.ts";
 
 /** The surfaces of a room, in display order. */
-export const SURFACES: readonly Surface[] = [media, object3d, pacer];
+export const SURFACES: readonly Surface[] = [media, object3d, pacer, dashboard];
 
 /** Finds a surface by its name. */
 export function findSurface(name: string | null): Surface | undefined {
@@ -16,7 +17,9 @@ export function findSurface(name: string | null): Surface | undefined {
 export function enabledSurfaces(room: RoomView | undefined): Surface[] {
 	if (room === undefined) return [];
 	return SURFACES.filter(
-		({ needsHost, setting }) =>
-			!(needsHost && room.id === LOBBY_ROOM_ID) && (setting === undefined || room[setting.field]),
+		({ name, needsHost, setting }) =>
+			!(name === dashboard.name && room.is_practice) &&
+			!(needsHost && room.id === LOBBY_ROOM_ID) &&
+			(setting === undefined || room[setting.field]),
 	);
 }

@@ -4,6 +4,7 @@ import {
 	isDescription,
 	type Lane,
 	laneOf,
+	orderedAttributes,
 	plainKey,
 	readLanes,
 	readSignalKey,
@@ -18,7 +19,7 @@ import { NamedSensors } from "../../../stores/named-sensors.svelte.ts";
 import { router } from "../../../stores/navigation/router.svelte.ts";
 import { viewColors } from "../../../tiles/view-colors.ts";
 import { grouped, numbered } from "./view.ts";
-import { orderedAttributes, type ViewerSignal, viewerSignals } from "./viewer-signals.ts";
+import { type ViewerSignal, viewerSignals } from "./viewer-signals.ts";
 
 /** The view in the URL, with the signals that it names. Must be created during component initialisation. */
 export class ShownView {

@@ -3,12 +3,13 @@ import {
 	type AttributeType,
 	type Lane,
 	type LaneKind,
+	orderedAttributes,
 	plainKey,
 	type SensorSummary,
 	type SignalId,
 	signalKey,
 } from "@sensocto/protocol";
-import { attributeLabel, catalogued, primaryAttribute } from "../../../charts/readout/primary-attribute.ts";
+import { attributeLabel, catalogued } from "../../../charts/readout/primary-attribute.ts";
 import { componentToken, seriesStyle } from "../../../charts/series-color.ts";
 import { hasLabels } from "../../../charts/trend/data/signal-event.ts";
 import { distinctTokens } from "../../../charts/trend/line-style.ts";
@@ -81,16 +82,6 @@ export function signalLabels(attributes: readonly AttributeSummary[]): Map<strin
 		return namesType ? words : `${label} ${attribute.attribute_id}`;
 	};
 	return distinctNames(attributes.map((attribute) => [attribute.attribute_id, labelOf(attribute)]));
-}
-
-/** Returns a sensor's signals in their default order: a file's annotations, the principal signal, and the others. */
-export function orderedAttributes(sensor: SensorSummary): AttributeSummary[] {
-	const principal = primaryAttribute(sensor);
-	const rank = (attribute: AttributeSummary): number => {
-		if (hasLabels(attribute) && /annotation|marker|event/i.test(attribute.attribute_id)) return 0;
-		return attribute === principal ? 1 : 2;
-	};
-	return sensor.attributes.toSorted((a, b) => rank(a) - rank(b));
 }
 
 /** Returns the signals that exist in `sensors`, by key, with distinct names and colours. */

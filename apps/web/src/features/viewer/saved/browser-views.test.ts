@@ -1,15 +1,15 @@
 import { expect, it } from "vitest";
-import { viewKey, viewsIn } from "./saved-view.ts";
+import { viewKey, viewsIn } from "./browser-views.ts";
 
-it("finds the views among the preferences, in natural order", () => {
+it("finds the views in a stored object", () => {
 	const views = viewsIn({
 		other: "/compare",
 		"view:Run 10": "/compare?w=60",
 		"view:Run 2": "/sensors/a%2Fb",
 	});
 	expect(views).toEqual([
-		{ name: "Run 2", href: "/sensors/a%2Fb" },
 		{ name: "Run 10", href: "/compare?w=60" },
+		{ name: "Run 2", href: "/sensors/a%2Fb" },
 	]);
 });
 
