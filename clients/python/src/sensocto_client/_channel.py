@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import math
 import time
+from collections.abc import Callable
 from typing import Any
 
 from ._common import SensoctoError, log, server_error
@@ -18,13 +19,14 @@ INVALID_SAMPLES = {"invalid_batch", "invalid_payload", "payload_too_large", "too
 class Channel:
     """Decides which frames to send, and applies the server's frames to the outbox. It does no I/O."""
 
-    def __init__(self, topic: str, outbox: Outbox) -> None:
+    def __init__(self, topic: str, outbox: Outbox, on_command: Callable[[dict[str, Any]], None]) -> None:
         self.is_joined = False
         self.is_paused = False
         self.window_s: float | None = None
         """None until the server has sent its configuration."""
         self._topic = topic
         self._outbox = outbox
+        self._on_command = on_command
         self._next_seq = 0
         self._in_flight: dict[int, int] = {}
         """The batch number for each `ref` that awaits a reply."""
@@ -39,6 +41,9 @@ class Channel:
 
     def report_dropped(self, count: int) -> str:
         return self._frame(None, "samples_dropped", json.dumps({"count": count}))
+
+    def refuse(self, command_id: str, reason: str) -> str:
+        return self._frame(None, "command_refused", json.dumps({"id": command_id, "reason": reason}))
 
     def due(self, now: float, is_urgent: bool) -> list[str]:
         """Returns the batches to send now. `is_urgent` ends the batch window early, but not a pause."""
@@ -77,6 +82,8 @@ class Channel:
         if event == "backpressure_config":
             self.window_s = payload["recommended_batch_window"] / 1000
             self.is_paused = payload["paused"]
+        elif event == "command":
+            self._on_command(payload)
         elif event in ("phx_error", "phx_close"):
             raise SensoctoError("sensor_unavailable", "The server closed the channel.")
         elif event == "phx_reply" and ref == JOIN_REF:

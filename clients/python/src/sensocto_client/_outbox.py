@@ -58,6 +58,11 @@ class Outbox:
         else:
             self.pending += 1
 
+    def hurry(self, prefix: str) -> None:
+        """Turns the samples that start with `prefix` into events, so that a later event does not overtake them."""
+        self.events.extend(sample for sample in self.samples if sample.startswith(prefix))
+        self.samples = deque(sample for sample in self.samples if not sample.startswith(prefix))
+
     def form_batch(self, source: deque[str]) -> None:
         """Moves the oldest of `samples` or `events` into a new batch."""
         batch: list[str] = []

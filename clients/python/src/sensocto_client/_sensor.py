@@ -12,6 +12,7 @@ import socket as sockets
 import sys
 import threading
 import time
+from collections.abc import Callable
 from types import TracebackType
 from typing import Any, Literal, TypedDict, get_args
 
@@ -19,6 +20,7 @@ import websockets
 from websockets.exceptions import WebSocketException
 
 from ._channel import Channel
+from ._commands import Commands, Control, Handler
 from ._common import SensoctoError, Time, log, retry_delay, unix_ms
 from ._http import Server
 from ._outbox import BATCH_SAMPLES, Counts, Outbox
@@ -39,6 +41,7 @@ class Attribute(TypedDict, total=False):
     sampling_rate: float
     unit: str
     display_name: str
+    control: Control
 
 
 class _Loop(asyncio.SelectorEventLoop):
@@ -63,6 +66,7 @@ class Sensor:
         self._topic = f"sensor:{parameters['sensor_id']}"
         self._parameters = {**parameters, "bearer_token": server.token, "session": secrets.token_hex(12)}
         self._when_full = when_full
+        self._commands = Commands(parameters["attributes"], self._refuse)
         self._changed = threading.Condition()
         """Guards the following fields, which both threads use."""
         self._outbox = Outbox(buffer_samples)
@@ -73,6 +77,7 @@ class Sensor:
         self._failure: BaseException | None = None
         self._last_problem: Exception | None = None
         self._reported_drops = 0
+        self._refusals: list[tuple[str, str]] = []
         self._warned_at = -math.inf
         self._wake: asyncio.Event | None = None
         self._loop = _Loop()
@@ -126,9 +131,26 @@ class Sensor:
             if outbox.is_full and time.monotonic() >= self._warned_at + WARNING_INTERVAL_S:
                 self._warned_at = time.monotonic()
                 log.warning("%s: the buffer is full, dropping the oldest samples", self._topic)
-            outbox.add(text, event is not None)
-            if event is not None or len(outbox.samples) in (1, BATCH_SAMPLES, math.ceil(outbox.capacity / 2)):
+            is_report = self._commands.recorded(attribute, value)
+            if is_report:
+                outbox.hurry(f'{{"attribute_id":{json.dumps(attribute)},')
+            is_urgent = is_report or event is not None
+            outbox.add(text, is_urgent)
+            if is_urgent or len(outbox.samples) in (1, BATCH_SAMPLES, math.ceil(outbox.capacity / 2)):
                 self._wake_sender()
+
+    def on_command[H: Handler](self, attribute: str) -> Callable[[H], H]:
+        """Returns a decorator that sets the handler for a control's commands. The handler runs on another thread.
+
+        It receives the value. To confirm the command, `record` the new state, which is then sent immediately.
+        To refuse it, raise an exception, whose message is the reason.
+        """
+
+        def register(handler: H) -> H:
+            self._commands.handle(attribute, handler)
+            return handler
+
+        return register
 
     def flush(self, timeout_s: float | None = 30) -> None:
         """Sends the buffered samples and waits until they are stored. Raises TimeoutError if that takes too long."""
@@ -219,6 +241,11 @@ class Sensor:
             return "the server has not confirmed them"
         return f"there is no connection ({self._last_problem!r})"
 
+    def _refuse(self, command_id: str, reason: str) -> None:
+        with self._changed:
+            self._refusals.append((command_id, reason))
+            self._wake_sender()
+
     def _wake_sender(self) -> None:
         if self._wake is not None:
             self._loop.call_soon_threadsafe(self._wake.set)
@@ -255,7 +282,7 @@ class Sensor:
             await asyncio.sleep(retry_delay(attempt))
 
     async def _exchange(self, socket: Any) -> None:
-        channel = Channel(self._topic, self._outbox)
+        channel = Channel(self._topic, self._outbox, self._commands.receive)
         wake = asyncio.Event()
         with self._changed:
             self._channel = channel
@@ -292,6 +319,9 @@ class Sensor:
             wake.clear()
             with self._changed:
                 frames = []
+                if channel.is_joined:
+                    frames += [channel.refuse(*refusal) for refusal in self._refusals]
+                    self._refusals.clear()
                 drops = self._outbox.dropped - self._reported_drops
                 # After a pause, even a count of 0 is reported, so that the server does not estimate a loss.
                 if channel.window_s is not None and not channel.is_paused and (drops or was_paused):
