@@ -33,6 +33,22 @@ function read(chunks: readonly (string | Uint8Array)[], stepMs = 500, reader = n
 
 const stepsOf = (times: number[]) => times.slice(1).map((time, n) => time - times[n]!);
 
+it("returns the report of a command without the usual wait, and keeps its times in order", () => {
+	const reader = new BoardReader();
+	const print = (n: number, led: number) =>
+		reader.read(encode(`LED: ${led}  Light: ${n}\n`), T0 + 20 * n).samples;
+	for (let n = 0; n < 100; n++) print(n, 0);
+	const earlier = reader.advance(T0 + 2_000).samples.filter(({ field }) => field === "LED");
+	reader.expect("LED", 1);
+	expect(print(100, 0)).toEqual([]);
+	const report = print(101, 1).filter(({ field }) => field === "LED");
+	expect(report.at(-1)?.value).toBe(1);
+	expect(new Set(stepsOf([...earlier, ...report].map(({ timeMs }) => Math.round(timeMs))))).toEqual(
+		new Set([20]),
+	);
+	expect(print(102, 1)).toEqual([]);
+});
+
 describe("lines", () => {
 	it.each([
 		[

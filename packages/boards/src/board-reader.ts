@@ -84,7 +84,14 @@ export class BoardReader {
 	readonly #columns = this.#finder.columns;
 	readonly #clock = new BoardClock();
 	/** The signals that the board has printed, by field. A signal whose values state their times has its own clock. */
-	readonly #active = new Map<string, { readonly timer: SampleTimer; readonly clock: BoardClock }>();
+	readonly #active = new Map<
+		string,
+		{ readonly timer: SampleTimer; readonly clock: BoardClock; last?: BoardValue }
+	>();
+	/** The printed number that would confirm a command, by field. */
+	readonly #expected = new Map<string, number>();
+	/** The fields whose samples do not wait, because one of them may confirm a command. */
+	readonly #urgent = new Set<string>();
 	readonly #reported = new Set<BoardProblem["code"]>();
 	#output = emptyOutput();
 	#tick: Tick | undefined;
@@ -128,9 +135,15 @@ export class BoardReader {
 		if (JSON.stringify(this.#columns.time) !== timeBefore) this.#restartClock();
 	}
 
+	/** Makes {@link read} return a signal's samples immediately, once it has printed this number or changed. */
+	expect(field: string, printed: number): void {
+		this.#expected.set(field, printed);
+	}
+
 	/** Reads bytes. {@link advance} returns their samples later. */
 	read(bytes: Uint8Array, arrivalMs: number): BoardOutput {
 		for (const line of this.#splitter.push(bytes, arrivalMs)) this.#readLine(line, arrivalMs);
+		if (this.#urgent.size > 0) this.#release(arrivalMs, false);
 		this.#noisySinceMs = this.isNoisy ? (this.#noisySinceMs ?? arrivalMs) : undefined;
 		return this.#take();
 	}
@@ -180,12 +193,15 @@ export class BoardReader {
 			}
 			const tick = stampMs === undefined ? moment.tick : tickOf(stampMs, signal.clock, moment.arrivalMs);
 			signal.timer.add(value, moment.arrivalMs, tick);
+			const isReport = value !== signal.last || value === this.#expected.get(field);
+			if (isReport && this.#expected.delete(field)) this.#urgent.add(field);
+			signal.last = value;
 		}
 	}
 
 	#release(nowMs: number, isFinal: boolean): void {
 		for (const [field, { timer }] of this.#active) {
-			const samples = timer.release(nowMs, isFinal);
+			const samples = timer.release(nowMs, this.#urgent.delete(field) || isFinal);
 			if (samples.length === 0 || this.#roleOf(field) !== "signal") continue;
 			if (timer.hasGuessed) this.#report("no_pace");
 			const column = applyColumn(this.#columns.columnOf(field));

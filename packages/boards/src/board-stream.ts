@@ -1,6 +1,7 @@
 import { type AttributeDescription, DurableStream, type SensoctoSocket } from "@sensocto/client";
 import type { Recipe } from "@sensocto/formats";
-import { SensoctoError } from "@sensocto/protocol";
+import { attributeIdOf } from "@sensocto/formats/boards";
+import { type CommandValue, SensoctoError } from "@sensocto/protocol";
 import type { DeviceRecipe } from "@sensocto/protocol/schemas";
 import {
 	type BoardOutput,
@@ -9,6 +10,7 @@ import {
 	type BoardSample,
 	type BoardSignal,
 } from "./board-reader.ts";
+import { commandLine, printedAs } from "./command-line.ts";
 import { NotificationLines, type Packet } from "./notification-lines.ts";
 
 /** Options of a {@link BoardStream}. */
@@ -18,6 +20,8 @@ export interface BoardStreamOptions extends BoardReaderOptions {
 	/** The kind of client, such as `cli`. */
 	readonly connectorType: string;
 	readonly bearerToken?: string | undefined;
+	/** Writes a command's line to the board. If it rejects, the command is refused with the error's message. */
+	readonly send: (line: Uint8Array<ArrayBuffer>) => Promise<void>;
 }
 
 /** Time between two releases of samples, in ms. */
@@ -25,6 +29,9 @@ const ADVANCE_MS = 50;
 
 /** Time between two requests for the owner's corrections, in ms. */
 const SYNC_MS = 2_000;
+
+/** The longest wait of a command for the board's first value, in ms. Opening the port restarts an Uno, which then reads nothing. */
+const START_MS = 3_000;
 
 /** Number of samples that are kept while the server is unreachable. */
 const BUFFER_SAMPLES = 200_000;
@@ -38,9 +45,10 @@ const RATE_CHANGE = { fraction: 0.01, afterMs: 5_000 } as const;
  * 1. The sensor's recipe is loaded before the first line is read, so a signal keeps its name in every connection.
  * 2. New signals are added to the stored recipe, and the owner's corrections apply within two seconds.
  * 3. After a correction, it reports each signal's last sample in the old scale, so that the server can convert all of those.
+ * 4. A command is written as `name=value`, with the name that the board prints.
  *
  * @example
- * const board = new BoardStream(socket, { sensorId: "uno", sensorName: "Uno", connectorType: "cli" }, show);
+ * const board = new BoardStream(socket, { sensorId: "uno", sensorName: "Uno", connectorType: "cli", send }, show);
  * await board.open();
  * for await (const bytes of port) board.write(bytes);
  * await board.finish();
@@ -58,6 +66,9 @@ export class BoardStream {
 	readonly #declaredAtMs = new Map<string, number>();
 	/** The time of each attribute's last sample. */
 	readonly #sentUntil = new Map<string, number>();
+	readonly #sendLine: BoardStreamOptions["send"];
+	/** Whether the board has printed a value since the input last broke off. */
+	#isRunning = false;
 	#stored: DeviceRecipe;
 	#timer: unknown;
 	#advancedAtMs = 0;
@@ -73,6 +84,8 @@ export class BoardStream {
 		this.#socket = socket;
 		this.#reader = new BoardReader(options);
 		this.#onOutput = onOutput;
+		this.#sendLine = options.send;
+		this.stream.onCommand("*", (value, attributeId) => this.#command(attributeId, value));
 		this.#stored = { sensor_id: sensorId, recipe: { version: 1 }, units: {}, connections: 0 };
 	}
 
@@ -126,6 +139,7 @@ export class BoardStream {
 	interrupt(): void {
 		this.#read(this.#notifications.interrupt());
 		this.#handle(this.#reader.interrupt(this.#socket.clock.now()));
+		this.#isRunning = false;
 		this.stream.flush();
 	}
 
@@ -172,6 +186,20 @@ export class BoardStream {
 		await this.stream.close();
 	}
 
+	async #command(attributeId: string, value: CommandValue): Promise<void> {
+		const { clock } = this.#socket;
+		for (const untilMs = clock.now() + START_MS; !this.#isRunning && clock.now() < untilMs;)
+			await new Promise<void>((resolve) => clock.setTimeout(resolve, ADVANCE_MS));
+		if (!this.#isRunning && this.isNoisy) throw new Error("The board's output is unreadable.");
+		const columns = Object.entries(this.recipe.columns ?? {});
+		const [field, column] = columns.find(([each]) => attributeIdOf(each) === attributeId) ?? [];
+		if (field === undefined || column === undefined)
+			throw new Error("The board has not printed this signal.");
+		const printed = printedAs(value, column);
+		this.#reader.expect(field, Number(printed));
+		await this.#sendLine(commandLine(field, printed));
+	}
+
 	#read(packets: readonly Packet[]): void {
 		for (const { arrivalMs, bytes } of packets) this.#handle(this.#reader.read(bytes, arrivalMs));
 		// A browser delays the timers of a tab in the background.
@@ -204,6 +232,7 @@ export class BoardStream {
 	};
 
 	#handle(output: BoardOutput): void {
+		this.#isRunning ||= output.lines.some((line) => !line.isMessage);
 		if (output.hasNewSignals) void this.#syncIfJoined();
 		if (output.samples.length > 0) this.#send(output.samples);
 		const { hasNewSignals, lines, problems, samples } = output;

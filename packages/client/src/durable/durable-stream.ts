@@ -198,7 +198,9 @@ export class DurableStream {
 		const isReport = this.#commands.recorded(measurement.attribute_id, payload);
 		this.#queue.add(measurement, isReport);
 		if (this.#phase === "closed") return;
-		this.#pacing.recorded(attributeId, isReport || this.#pacing.isEvent(attributeId, event));
+		this.#pacing.recorded(attributeId, this.#pacing.isEvent(attributeId, event));
+		// A block of samples then travels as one batch, and the later calls find nothing to send.
+		if (isReport) queueMicrotask(() => this.flush());
 	}
 
 	/** Sends the samples recorded so far without waiting for the batch window. */

@@ -15,6 +15,8 @@ export interface BoardInput {
 	readonly isSearching?: boolean;
 	/** Passes the input to a board's stream until it ends or `stop` aborts. */
 	feed(board: BoardStream, stop: AbortSignal): Promise<void>;
+	/** Writes a command's line to the board. */
+	send(line: Uint8Array): Promise<void>;
 	close?(): Promise<void>;
 }
 
@@ -24,6 +26,7 @@ const MAX_PENDING = 50_000;
 /** The output of another program. */
 export const standardInput: BoardInput = {
 	sensorId: "board",
+	send: () => Promise.reject(new Error("The board is read through a pipe, which carries no commands.")),
 	async feed(board, stop) {
 		const { stream } = board;
 		const isBusy = (): boolean => stream.channel.state === "joined" && stream.pendingSamples > MAX_PENDING;

@@ -42,7 +42,8 @@ export async function connectCommand(args: readonly string[]): Promise<number> {
 	const sensorId = values.sensor ?? input.sensorId;
 	const report = new BoardReport(input);
 	const options = { sensorId, sensorName: sensorId, connectorType: "cli", bearerToken: values.token };
-	const board: BoardStream = new BoardStream(socket, { ...options, baudRate: () => baudRate }, (output) =>
+	const link = { baudRate: () => baudRate, send: (line: Uint8Array) => input.send(line) };
+	const board: BoardStream = new BoardStream(socket, { ...options, ...link }, (output) =>
 		report.show(output, board),
 	);
 	try {

@@ -54,6 +54,16 @@ export class SerialInput implements BoardInput {
 		}
 	}
 
+	send(line: Uint8Array): Promise<void> {
+		// The library would queue the line until the port opens again, long after the command has expired.
+		if (!this.#port.isOpen) return Promise.reject(new Error("The board is not connected."));
+		const { promise, reject, resolve } = Promise.withResolvers<void>();
+		const lost = (): void => reject(new Error("The board is not connected."));
+		const port = this.#port.once("close", lost);
+		port.write(line, (error) => (error ? lost() : resolve()));
+		return promise.finally(() => port.off("close", lost));
+	}
+
 	close(): Promise<void> {
 		return closePort(this.#port);
 	}

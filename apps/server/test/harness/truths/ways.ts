@@ -182,7 +182,7 @@ export const WAYS: Readonly<Record<string, Way>> = {
 			onSocket(target, async (socket) => {
 				const board = new BoardStream(
 					socket,
-					{ sensorId: id, sensorName: id, connectorType: "cli" },
+					{ sensorId: id, sensorName: id, connectorType: "cli", send: async () => {} },
 					() => {},
 				);
 				await board.open();

@@ -6,27 +6,33 @@ import {
 	findService,
 	isForgotten,
 } from "../sensing/belt/bluetooth.ts";
-import type { BoardLink, LinkListener, LinkState } from "./board-link.ts";
+import { type BoardLink, type LinkListener, type LinkState, notConnected } from "./board-link.ts";
 
 const uartUuid = (number: number): string => `6e40000${number}-b5a3-f393-e0a9-e50e24dcca9e`;
 
 /** The Nordic UART service. */
 export const UART_SERVICE = uartUuid(1);
 
-/** Nordic's boards send notifications on the first characteristic. The micro:bit sends indications on the second. */
-const OUTPUTS = [uartUuid(3), uartUuid(2)];
+/** Nordic's boards send notifications on the first characteristic. The micro:bit sends indications on the second. Each reads the other one. */
+const CHARACTERISTICS = [uartUuid(3), uartUuid(2)];
+
+/** The size of a write that every board accepts. Browsers do not reveal a larger MTU. */
+const WRITE_BYTES = 20;
 
 const RECONNECT = { firstMs: 500, maxMs: 10_000 };
 
-/** Returns the characteristic on which the board sends. */
-async function findOutput(service: BluetoothService): Promise<BluetoothCharacteristic | undefined> {
-	for (const uuid of OUTPUTS) {
+/** Returns the characteristic that has one of some properties. */
+async function findCharacteristic(
+	service: BluetoothService,
+	...properties: (keyof NonNullable<BluetoothCharacteristic["properties"]>)[]
+): Promise<BluetoothCharacteristic | undefined> {
+	for (const uuid of CHARACTERISTICS) {
 		const characteristic = await service.getCharacteristic(uuid).catch((error: unknown) => {
 			// A board that only sends may omit the other characteristic.
 			if (error instanceof Error && error.name === "NotFoundError") return undefined;
 			throw error;
 		});
-		if (characteristic?.properties?.notify || characteristic?.properties?.indicate) return characteristic;
+		if (properties.some((name) => characteristic?.properties?.[name])) return characteristic;
 	}
 	return undefined;
 }
@@ -37,6 +43,8 @@ export class BluetoothLink implements BoardLink {
 	readonly #listener: LinkListener;
 	/** Removes the listeners of the current attempt. */
 	#attempt = new AbortController();
+	/** The characteristic that the board reads. */
+	#input: BluetoothCharacteristic | undefined;
 	#isClosed = false;
 	#retries = 0;
 	#timer: ReturnType<typeof setTimeout> | undefined;
@@ -45,6 +53,18 @@ export class BluetoothLink implements BoardLink {
 		this.#device = device;
 		this.#listener = listener;
 		void this.#connect();
+	}
+
+	async send(line: Uint8Array<ArrayBuffer>): Promise<void> {
+		if (!this.#device.gatt?.connected) throw notConnected();
+		const input = this.#input;
+		if (input === undefined) throw new Error("The board has no characteristic for commands.");
+		for (let from = 0; from < line.length; from += WRITE_BYTES) {
+			const part = line.slice(from, from + WRITE_BYTES);
+			await (input.properties?.write
+				? input.writeValueWithResponse(part)
+				: input.writeValueWithoutResponse(part));
+		}
 	}
 
 	async close(): Promise<void> {
@@ -73,8 +93,9 @@ export class BluetoothLink implements BoardLink {
 	async #subscribe(): Promise<LinkState> {
 		const server = await this.#device.gatt?.connect();
 		const service = server && (await findService(server, UART_SERVICE));
-		const output = service && (await findOutput(service));
-		if (output === undefined) return "unsupported";
+		const output = service && (await findCharacteristic(service, "notify", "indicate"));
+		if (service === undefined || output === undefined) return "unsupported";
+		this.#input = await findCharacteristic(service, "write", "writeWithoutResponse");
 		await this.#listener.opened();
 		output.addEventListener("characteristicvaluechanged", () => this.#take(output.value), this.#attempt);
 		await output.startNotifications();

@@ -3,7 +3,7 @@ import { ApiError } from "../../api/api-error.ts";
 import { session } from "../../stores/session.svelte.ts";
 import type { BluetoothDevice } from "../sensing/belt/bluetooth.ts";
 import { BluetoothLink } from "./bluetooth-link.ts";
-import type { BoardLink, LinkListener, LinkState } from "./board-link.ts";
+import { type BoardLink, type LinkListener, type LinkState, notConnected } from "./board-link.ts";
 import { type BoardIdentity, type BoardSettings, claim, saveSettings } from "./remembered-boards.ts";
 import { UsbLink } from "./usb-link.ts";
 import type { Serial, SerialPort } from "./web-serial.ts";
@@ -38,6 +38,8 @@ export class BoardConnection {
 	readonly #closing = Promise.withResolvers<void>();
 	#search: BaudSearch;
 	#joining: Promise<void> | undefined;
+	/** The latest write. The lines of two signals must not mix. */
+	#sending: Promise<unknown> = Promise.resolve();
 	#newLines: Line[] = [];
 	#newMessages: Line[] = [];
 	settings: BoardSettings;
@@ -65,7 +67,12 @@ export class BoardConnection {
 		this.#search = this.#newSearch();
 		this.#stream = new BoardStream(
 			session.socket,
-			{ sensorId: settings.sensorId, sensorName: this.name, connectorType: "browser" },
+			{
+				sensorId: settings.sensorId,
+				sensorName: this.name,
+				connectorType: "browser",
+				send: (line) => this.#send(line),
+			},
 			(output) => this.#take(output),
 		);
 		this.#link = this.#openLink();
@@ -88,6 +95,12 @@ export class BoardConnection {
 		await this.#link?.close();
 		await this.#stream.close();
 		await this.#release();
+	}
+
+	#send(line: Uint8Array<ArrayBuffer>): Promise<void> {
+		const sent = this.#sending.then(() => this.#link?.send(line) ?? Promise.reject(notConnected()));
+		this.#sending = sent.catch(() => {});
+		return sent;
 	}
 
 	#save(changes: Partial<BoardSettings>): void {

@@ -21,8 +21,13 @@ export interface LinkListener {
 	changed(state: LinkState): void;
 }
 
-/** A connection that delivers what a board prints. */
+/** Returns the error of a command for a board that cannot be reached. */
+export const notConnected = (): Error => new Error("The board is not connected.");
+
+/** A connection that delivers what a board prints, and its commands. */
 export interface BoardLink {
+	/** Writes a line to the board. Call it only after the previous call has ended. */
+	send(line: Uint8Array<ArrayBuffer>): Promise<void>;
 	/** Resolves once other programs can open the board. */
 	close(): Promise<void>;
 }

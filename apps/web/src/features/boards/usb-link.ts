@@ -1,5 +1,5 @@
 import type { BaudSearch } from "@sensocto/boards";
-import type { BoardLink, LinkListener, LinkState } from "./board-link.ts";
+import { type BoardLink, type LinkListener, type LinkState, notConnected } from "./board-link.ts";
 import { modelOf, type Serial, type SerialPort } from "./web-serial.ts";
 
 /** The default of 255 bytes overruns whenever the page is busy. This holds 10 s at 1 Mbit/s. */
@@ -31,6 +31,7 @@ export class UsbLink implements BoardLink {
 	#port: SerialPort | undefined;
 	#search: BaudSearch;
 	#reader: ReadableStreamDefaultReader<Uint8Array> | undefined;
+	#writer: WritableStreamDefaultWriter<Uint8Array> | undefined;
 	#cancelling: Promise<void> | undefined;
 	#wake = (): void => {};
 
@@ -48,6 +49,19 @@ export class UsbLink implements BoardLink {
 	setSearch(search: BaudSearch): void {
 		this.#search = search;
 		this.#interruptWaiting();
+	}
+
+	async send(line: Uint8Array): Promise<void> {
+		const stream = this.#reader && this.#port?.writable;
+		if (!stream) throw notConnected();
+		const writer = stream.getWriter();
+		this.#writer = writer;
+		try {
+			await writer.write(line);
+		} finally {
+			this.#writer = undefined;
+			writer.releaseLock();
+		}
 	}
 
 	close(): Promise<void> {
@@ -121,6 +135,8 @@ export class UsbLink implements BoardLink {
 		}
 		// Until then, the port would return the cancelled stream again.
 		await this.#cancelling;
+		// A locked stream keeps the port open, and a board that never reads can block a write for good.
+		this.#writer?.releaseLock();
 		// Closing can fail only if the device is gone, which releases the port too.
 		await port.close().catch(() => {});
 		return state;

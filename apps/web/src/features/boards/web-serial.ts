@@ -8,6 +8,7 @@ export interface Serial extends EventTarget {
 export interface SerialPort extends EventTarget {
 	/** A new stream after each non-fatal error; null once the port is disconnected. */
 	readonly readable: ReadableStream<Uint8Array> | null;
+	readonly writable: WritableStream<Uint8Array> | null;
 	getInfo(): { usbVendorId?: number; usbProductId?: number };
 	open(options: { baudRate: number; bufferSize: number }): Promise<void>;
 	close(): Promise<void>;

@@ -27,10 +27,11 @@ export interface BluetoothService {
 
 export interface BluetoothCharacteristic extends EventTarget {
 	readonly value?: DataView;
-	readonly properties?: { readonly notify: boolean; readonly indicate: boolean };
+	readonly properties?: Readonly<Record<"notify" | "indicate" | "write" | "writeWithoutResponse", boolean>>;
 	readValue(): Promise<DataView>;
 	startNotifications(): Promise<unknown>;
 	writeValueWithResponse(value: Uint8Array<ArrayBuffer>): Promise<void>;
+	writeValueWithoutResponse(value: Uint8Array<ArrayBuffer>): Promise<void>;
 }
 
 /** Subscribes to a characteristic's notifications, and returns the characteristic. */
