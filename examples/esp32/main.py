@@ -1,4 +1,4 @@
-"""Streams a board's readings to a Sensocto server. Requires MicroPython 1.21 or newer, and no libraries.
+"""Streams a board's readings to a Sensocto server, and switches its LED. Requires MicroPython 1.21 or newer, and no libraries.
 
 Fill in the five settings below and save this file on the board as main.py. It also runs on a computer with Python 3.
 """
@@ -20,10 +20,17 @@ TOPIC = "sensor:my-board"
 HEARTBEAT_S = 30  # The server closes a connection after 60 s without messages.
 SILENCE_S = 70  # The server replies to every heartbeat, so this much silence means the connection is lost.
 
+try:
+    from machine import Pin
+    set_led = Pin(2, Pin.OUT, value=0).value  # The LED of most ESP32 boards
+except ImportError:
+    set_led = print  # A computer has no LED.
+state = {"lamp": False}
+
 
 def reading():
     """Returns the current readings. Read your own sensor here; each key becomes a signal."""
-    return {"temperature": {"value": 20 + random.getrandbits(8) / 100, "unit": "degC"}}
+    return {"temperature": {"value": 20 + random.getrandbits(8) / 100, "unit": "degC"}, "lamp": state["lamp"]}
 
 
 class Board:
@@ -74,6 +81,10 @@ class Board:
             if message["event"] == "backpressure_config":
                 self.window_s = payload["recommended_batch_window"] / 1000
                 self.paused = payload.get("paused", False)
+            elif message["event"] == "command" and payload["attribute_id"] == "lamp":
+                set_led(payload["value"])
+                state["lamp"] = payload["value"]
+                await self.send(TOPIC, "data", {"data": state})  # This confirms the command.
             elif message["event"] == "phx_reply" and payload["status"] == "error":
                 print("refused:", payload["response"])
 
@@ -113,7 +124,8 @@ async def connect():
 
 async def stream():
     board = await connect()
-    await board.send(TOPIC, "phx_join", {"sensor_name": "My board", "bearer_token": TOKEN})
+    controls = {"lamp": {"control": {"kind": "switch"}}}
+    await board.send(TOPIC, "phx_join", {"sensor_name": "My board", "bearer_token": TOKEN, "attributes": controls})
     print("connected")
     tasks = [asyncio.create_task(work()) for work in (board.send_readings, board.send_heartbeats)]
     try:

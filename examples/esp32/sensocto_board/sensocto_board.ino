@@ -1,4 +1,4 @@
-// Streams an ESP32's readings to a Sensocto server.
+// Streams an ESP32's readings to a Sensocto server, and switches its LED.
 //
 // Requires two libraries from the Arduino IDE's Library Manager: "WebSockets" by Markus Sattler and "ArduinoJson" 7 by
 // Benoit Blanchon. Fill in the five settings below.
@@ -15,6 +15,7 @@ const char *TOKEN = "";  // If the server requires a token: npx sensocto token c
 
 const char *TOPIC = "sensor:my-board";
 const unsigned long HEARTBEAT_MS = 30000;  // The server closes a connection after 60 s without messages.
+const uint8_t LED_PIN = 2;  // The LED of most ESP32 boards
 
 WebSocketsClient server;
 unsigned long lastReading = 0;
@@ -28,6 +29,7 @@ bool paused = false;
 void addReadings(JsonObject data) {
   data["temperature"]["value"] = temperatureRead();
   data["temperature"]["unit"] = "degC";
+  data["lamp"] = digitalRead(LED_PIN) == HIGH;
 }
 
 void sendMessage(const char *topic, const char *event, JsonDocument &message) {
@@ -39,10 +41,17 @@ void sendMessage(const char *topic, const char *event, JsonDocument &message) {
   server.sendTXT(text);
 }
 
+void sendReadings() {
+  JsonDocument message;
+  addReadings(message["payload"]["data"].to<JsonObject>());
+  sendMessage(TOPIC, "data", message);
+}
+
 void join() {
   JsonDocument message;
   message["payload"]["sensor_name"] = "My board";
   message["payload"]["bearer_token"] = TOKEN;
+  message["payload"]["attributes"]["lamp"]["control"]["kind"] = "switch";
   sendMessage(TOPIC, "phx_join", message);
 }
 
@@ -54,6 +63,9 @@ void receive(uint8_t *text, size_t length) {
   if (event == "backpressure_config") {
     windowMs = payload["recommended_batch_window"].as<unsigned long>();
     paused = payload["paused"].as<bool>();
+  } else if (event == "command" && payload["attribute_id"] == "lamp") {
+    digitalWrite(LED_PIN, payload["value"].as<bool>());
+    sendReadings();  // This confirms the command.
   } else if (event == "phx_reply" && payload["status"].as<String>() == "error") {
     Serial.print("refused: ");
     Serial.println(payload["response"].as<String>());
@@ -73,6 +85,7 @@ void onSocket(WStype_t type, uint8_t *payload, size_t length) {
 
 void setup() {
   Serial.begin(115200);
+  pinMode(LED_PIN, OUTPUT);
   WiFi.begin(WIFI_NAME, WIFI_PASSWORD);
   while (WiFi.status() != WL_CONNECTED) delay(200);
   server.begin(HOST, PORT, "/socket/websocket", "");
@@ -87,9 +100,7 @@ void loop() {
   const unsigned long now = millis();
   if (!paused && now - lastReading >= windowMs) {
     lastReading = now;
-    JsonDocument message;
-    addReadings(message["payload"]["data"].to<JsonObject>());
-    sendMessage(TOPIC, "data", message);
+    sendReadings();
   }
   if (now - lastHeartbeat >= HEARTBEAT_MS) {
     lastHeartbeat = now;

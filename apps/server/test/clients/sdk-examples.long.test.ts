@@ -68,6 +68,7 @@ describe("the client's examples", () => {
 		expect(shown.map(([, name]) => name)).toEqual([
 			"device.ts",
 			"exactly-once-device.ts",
+			"switch.ts",
 			"participant.ts",
 			"viewer.ts",
 			"browser.ts",

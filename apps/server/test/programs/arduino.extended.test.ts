@@ -1,47 +1,22 @@
-import { execFileSync } from "node:child_process";
-import { globSync, rmSync } from "node:fs";
+import { rmSync } from "node:fs";
 import path from "node:path";
 import { CLI_PROGRAM, launchProcess } from "@sensocto/testkit";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
+import { Commanded } from "../harness/commanded.ts";
 import { TestServer, temporaryDirectory } from "../launch-server.ts";
 import { describeWith, outputOf } from "./installed-programs.ts";
+import { LED_SKETCH, SIMAVR_HEADER, SimulatedUno } from "./simulated-uno.ts";
 
-const ARDUINO = "/usr/share/arduino/hardware/arduino/avr";
-const SIMAVR = "/usr/include/simavr";
 const WITHIN = { timeout: 60_000, interval: 250 };
 
-describeWith(`${SIMAVR}/parts/uart_pty.h`, "an Arduino Uno in simavr", () => {
+describeWith(SIMAVR_HEADER, "an Arduino Uno in simavr", () => {
 	const folder = temporaryDirectory();
-	const [firmware, simulator, port] = ["sketch.elf", "simulated-uno", "port"].map((name) =>
-		path.join(folder, name),
-	);
+	const port = path.join(folder, "port");
 	let server: TestServer;
+	let uno: SimulatedUno;
 
 	beforeAll(async () => {
-		const source = (extension: string) => path.join(import.meta.dirname, `simulated-uno.${extension}`);
-		const core = `${ARDUINO}/cores/arduino`;
-		const uno = [
-			"-mmcu=atmega328p",
-			"-DF_CPU=16000000L",
-			"-DDECIMAL_DIG=__DECIMAL_DIG__",
-			`-I${core}`,
-			`-I${ARDUINO}/variants/standard`,
-		];
-		const small = [
-			"-std=gnu++11",
-			"-Os",
-			"-w",
-			"-fno-exceptions",
-			"-ffunction-sections",
-			"-Wl,--gc-sections",
-		];
-		const coreFiles = globSync(
-			`${core}/{wiring.c,hooks.c,main.cpp,abi.cpp,Print.cpp,HardwareSerial.cpp,HardwareSerial0.cpp}`,
-		);
-		execFileSync("avr-gcc", [...uno, ...small, "-o", firmware, ...coreFiles, "-x", "c++", source("ino")]);
-		const libraries = ["-lsimavrparts", "-lsimavr", "-lelf", "-lpthread", "-lutil"];
-		const flags = ["-std=gnu23", "-O2", `-I${SIMAVR}`, `-I${SIMAVR}/parts`, "-o", simulator];
-		execFileSync("gcc", [...flags, source("c"), ...libraries]);
+		uno = new SimulatedUno(folder);
 		server = await TestServer.launch();
 	}, 180_000);
 
@@ -50,10 +25,9 @@ describeWith(`${SIMAVR}/parts/uart_pty.h`, "an Arduino Uno in simavr", () => {
 		rmSync(folder, { recursive: true });
 	});
 
-	async function plugIn() {
-		const board = await launchProcess(simulator, [firmware, port]);
+	async function plugIn(sketch = path.join(import.meta.dirname, "simulated-uno.ino")) {
+		const board = await uno.start(sketch, port);
 		onTestFinished(async () => void (await board.stop()));
-		await board.waitForOutput(/is running/);
 		return board;
 	}
 
@@ -95,5 +69,38 @@ describeWith(`${SIMAVR}/parts/uart_pty.h`, "an Arduino Uno in simavr", () => {
 			{ attribute_id: "Temperature", unit: "°C", last_value: { payload: 21.5 } },
 		]);
 		expect(connect.output).toContain("Sensor 3 found at address 0x76");
+	});
+
+	it("switches the LED of the example, in the board's own scale", async () => {
+		const board = await plugIn(LED_SKETCH);
+		const connect = await launchProcess(process.execPath, [
+			CLI_PROGRAM,
+			"connect",
+			port,
+			"--sensor",
+			"led",
+			"--url",
+			server.url,
+		]);
+		onTestFinished(async () => void (await connect.stop()));
+		const led = new Commanded(server, "led", "LED");
+		await expect.poll(() => led.reported(), WITHIN).toBe(0);
+		await led.define({ kind: "switch" });
+		expect(await led.send(true)).toMatchObject({ state: "confirmed" });
+		await board.waitForOutput(/LED on/);
+		expect(await led.send(false)).toMatchObject({ state: "confirmed" });
+		await board.waitForOutput(/LED on.*LED off/s);
+
+		const { recipe } = await led.request("GET", "/api/sensors/led/recipe");
+		Object.assign(recipe.columns.LED, { factor: 10, offset: 5 });
+		await led.request("PUT", "/api/sensors/led/recipe", { recipe });
+		await expect.poll(() => led.reported(), WITHIN).toBe(5);
+		await led.define({ kind: "number", min: 5, max: 15, step: 10 });
+		expect(await led.send(15)).toMatchObject({ state: "confirmed" });
+		await board.waitForOutput(/LED on.*LED off.*LED on/s);
+
+		await board.stop();
+		await connect.waitForOutput(/was disconnected/);
+		expect(await led.send(5)).toMatchObject({ state: "refused", reason: "The board is not connected." });
 	});
 });

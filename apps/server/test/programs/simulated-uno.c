@@ -1,10 +1,12 @@
 // Runs an Arduino Uno's firmware in simavr, no faster than real time, with its UART on a pseudo-terminal.
 // Usage: simulated-uno FIRMWARE LINK. LINK becomes a symbolic link to the terminal. SIGUSR1 resets the board.
+// It prints each change of the built-in LED.
 #include <signal.h>
 #include <stdio.h>
 #include <time.h>
 #include <unistd.h>
 
+#include <avr_ioport.h>
 #include <sim_avr.h>
 #include <sim_elf.h>
 #include <uart_pty.h>
@@ -15,6 +17,11 @@ static volatile sig_atomic_t is_reset_due;
 
 static void request_reset(int signal) {
 	is_reset_due = 1;
+}
+
+static void print_led(avr_irq_t *, uint32_t is_on, void *) {
+	puts(is_on ? "LED on" : "LED off");
+	fflush(stdout);
 }
 
 static double seconds(void) {
@@ -33,6 +40,7 @@ int main(int argc, char **argv) {
 	avr_load_firmware(avr, &firmware);
 	uart_pty_init(avr, &terminal);
 	uart_pty_connect(&terminal, '0');
+	avr_irq_register_notify(avr_io_getirq(avr, AVR_IOCTL_IOPORT_GETIRQ('B'), 5), print_led, nullptr);
 	unlink(argv[2]);
 	if (symlink(terminal.pty.slavename, argv[2]) != 0) return 1;
 	signal(SIGUSR1, request_reset);
