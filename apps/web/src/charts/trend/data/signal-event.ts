@@ -43,6 +43,7 @@ export { hasLabels } from "@sensocto/protocol";
 /** Decides how a signal with labels is shown, from its type, its name and the values that are loaded. */
 export function labelKind(attribute: AttributeSummary, values: readonly TimedValue[]): LabelKind {
 	const { delivery, fields, shape, type } = typeOfAttribute(attribute);
+	if (attribute.control) return attribute.control.kind === "button" ? "events" : "states";
 	if (shape !== "structured") return fields.length === 1 ? "states" : "events";
 	if (type === "skeleton" || type === "rotation_matrix") return "structure";
 	const last = attribute.last_value === null ? values.at(-1)?.value : attribute.last_value.payload;

@@ -12,6 +12,7 @@ import { router } from "../../../stores/navigation/router.svelte.ts";
 import DialogButton from "../../../ui/dialog-button.svelte";
 import CardContent from "../cards/card-content.svelte";
 import { partsOf } from "../cards/card-reading.ts";
+import ControlLane from "../controls/control-lane.svelte";
 import EventRow from "../events/event-row.svelte";
 import { eventAt } from "../events/event-search.ts";
 import FilterTag from "../filter/filter-tag.svelte";
@@ -80,8 +81,15 @@ function hasNumber({ group, signal }: SignalGroup): boolean {
 	});
 }
 
+/** A control is its signal's own kind. */
+const control = $derived(
+	lane.kind === null && signals.length === 1 && first.filter === null ? first.attribute.control : undefined,
+);
+const isControlCard = $derived(control !== undefined && viewer.isDashboard);
+
 /** The heading of a lane without a time axis. The others have one for each plot. */
 const heading = $derived.by(() => {
+	if (isControlCard) return lane.title ?? first.name;
 	if (!isCard(first.kind)) return undefined;
 	const part = first.kind === "xy" ? undefined : partsOf(first)[0]?.label;
 	return lane.title ?? [...signals.map(({ name }) => name), part].filter(Boolean).join(", ");
@@ -95,7 +103,7 @@ const structureHeight = $derived((isFigure ? 260 : 130) * (lane.isTall ? 2 : 1))
 const { arranging } = $derived(viewer);
 
 const latest = $derived.by(() => {
-	if (!reader?.labels) return undefined;
+	if (!reader?.labels || control?.kind === "button") return undefined;
 	if (reader.labels.hasTooManyChanges) return "Too many changes. Zoom in.";
 	if (viewer.axis.live) return reader.events.at(-1)?.text ?? reader.facts?.value.text;
 	return eventAt(reader.events, reader.timeMs - reader.shiftMs, 0)?.text;
@@ -139,7 +147,9 @@ function reveal(element: HTMLElement): void {
 <LaneCard
 	{heading}
 	width={lane.width}
-	isCompact={isCard(first.kind) && first.kind !== "xy"}
+	isCompact={isControlCard
+		? control?.kind === "switch" || control?.kind === "button"
+		: isCard(first.kind) && first.kind !== "xy"}
 	isTall={lane.isTall}
 	class={{
 		"lane relative": true,
@@ -180,6 +190,8 @@ function reveal(element: HTMLElement): void {
 	{/if}
 	{#if isCard(first.kind)}
 		<CardContent {viewer} {lane} {signals} />
+	{:else if isControlCard}
+		<!-- The control follows below. -->
 	{:else if signals.length === 1 && (isFigure || kind === "structure")}
 		<LaneRow {viewer} height={structureHeight} legend={[]}>
 			{#snippet header()}
@@ -220,7 +232,7 @@ function reveal(element: HTMLElement): void {
 			<SignalStatus {viewer} signal={first} />
 		</EventRow>
 	{/if}
-	{#each isCard(first.kind) ? [] : plots as plot, index (plot.key)}
+	{#each isCard(first.kind) || isControlCard ? [] : plots as plot, index (plot.key)}
 		<LineRow
 			{viewer}
 			{plot}
@@ -233,6 +245,9 @@ function reveal(element: HTMLElement): void {
 			{/if}
 		</LineRow>
 	{/each}
+	{#if control}
+		<ControlLane {viewer} {control} {name} signal={first} />
+	{/if}
 </LaneCard>
 
 <style>

@@ -49,10 +49,13 @@ const kinds = $derived(
 		return signals.length === 1 || first.kind === "xy";
 	}),
 );
+const isControl = $derived(
+	first.attribute.control !== undefined && signals.length === 1 && first.filter === null,
+);
 const hasLines = $derived(kindsOf(first).includes("spectrogram"));
 
 function setKind(name: string): void {
-	const kind = kinds.find((each) => each === name) ?? null;
+	const kind = [...kinds, "line" as const].find((each) => each === name) ?? null;
 	const needsPartner = kind === "xy" && signals.length === 1 && !isVector;
 	viewer.view.change((all) => shownAs(all, key, kind, needsPartner ? partners[0]?.key : undefined));
 	close();
@@ -77,8 +80,11 @@ function setTitle({ currentTarget }: { currentTarget: HTMLInputElement }): void 
 	{#if kinds.length > 0}
 		<label class="field">
 			<span class="text-caption">Show as</span>
-			<select class="select" bind:value={() => first.kind ?? "", setKind}>
-				<option value="">{hasLines ? word(KIND_NAMES.line) : "Timeline"}</option>
+			<select class="select" bind:value={() => first.kind ?? (isControl ? lane.kind : null) ?? "", setKind}>
+				{#if isControl}
+					<option value="">Control</option>
+				{/if}
+				<option value={isControl ? "line" : ""}>{hasLines ? word(KIND_NAMES.line) : "Timeline"}</option>
 				{#each kinds as kind (kind)}
 					<option value={kind}>{word(KIND_NAMES[kind])}</option>
 				{/each}

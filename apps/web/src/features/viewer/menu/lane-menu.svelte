@@ -4,7 +4,9 @@ import { type Snippet, untrack } from "svelte";
 import { Attempt } from "../../../api/attempt.svelte.ts";
 import { compareHref } from "../../../charts/compare/compare-query.ts";
 import { downloadCsv } from "../../../charts/csv/download-csv.ts";
+import { isRecording } from "../../../charts/trend/data/is-recording.ts";
 import SampleTable from "../../../charts/trend/sample-table.svelte";
+import { person } from "../../../stores/account/me.svelte.ts";
 import { sensorHref } from "../../../stores/navigation/route-match.ts";
 import { word } from "../../../text/word.ts";
 import Loading from "../../../ui/loading.svelte";
@@ -34,7 +36,7 @@ interface Props {
 
 const { viewer, lane, signals, plots, settings, opensFilter, close }: Props = $props();
 
-let page = $state<"menu" | "alarm" | "hrv" | "settings" | "table" | "raw" | "filter">(
+let page = $state<"menu" | "alarm" | "hrv" | "settings" | "table" | "raw" | "filter" | "control">(
 	untrack(() => (opensFilter ? "filter" : "menu")),
 );
 let chosenKey = $state<string>();
@@ -43,6 +45,15 @@ let statusText = $state("");
 
 const signal = $derived(signals.find(({ key }) => key === chosenKey) ?? signals[0]!);
 const { attribute, attributeId, label, sensor, sensorId, type } = $derived(signal);
+/** The server has the last word, but needs no request for the usual cases. */
+const mayBeControl = $derived(
+	(sensor.owner_id ? sensor.owner_id === person.me?.id : person.isOperator) &&
+		!sensor.formula_id &&
+		!isRecording(sensor) &&
+		attribute.provenance !== "derived" &&
+		!type.waveform &&
+		type.fields.length <= 1,
+);
 const reader = $derived(viewer.readers.get(signal.key));
 const shown = () => viewer.timeline.rangeOf(sensorId, viewer.axis.span());
 const rangeQuery = $derived(
@@ -81,6 +92,16 @@ async function save(): Promise<void> {
 		{/snippet}
 		{#snippet children(FilterForm)}
 			<FilterForm {viewer} signal={[signal, ...signals].find(isFilterable)!} {close} />
+		{/snippet}
+	</OnDemand>
+{:else if page === "control"}
+	<h2>Control for {label}</h2>
+	<OnDemand load={() => import("../controls/control-settings.svelte")} {close}>
+		{#snippet pending()}
+			<Loading />
+		{/snippet}
+		{#snippet children(ControlSettings)}
+			<ControlSettings {signal} {close} />
 		{/snippet}
 	</OnDemand>
 {:else if page === "settings"}
@@ -127,11 +148,14 @@ async function save(): Promise<void> {
 	{:else if page === "raw" && reader}
 		<RawInspector buffer={reader.track.buffer} {type} {label} />
 	{:else}
-		<div class="grid grid-cols-2 gap-1.5 *:px-1 *:only:col-span-2">
+		<div class="grid grid-cols-2 gap-1.5 *:px-1 *:last:odd:col-span-2">
 			{#if isFilterable(signal)}
 				{@render opener("filter", "Filter", "lane-filter")}
 			{/if}
 			{@render opener("alarm", "Alarm", "lane-alarm")}
+			{#if mayBeControl}
+				{@render opener("control", "Control", "lane-control")}
+			{/if}
 		</div>
 		<LaneLook {viewer} {lane} {signals} {close} />
 		<LaneLayout {viewer} {lane} {signal} {plots} {close} />
