@@ -45,7 +45,7 @@ const RATE_CHANGE = { fraction: 0.01, afterMs: 5_000 } as const;
  * 1. The sensor's recipe is loaded before the first line is read, so a signal keeps its name in every connection.
  * 2. New signals are added to the stored recipe, and the owner's corrections apply within two seconds.
  * 3. After a correction, it reports each signal's last sample in the old scale, so that the server can convert all of those.
- * 4. A command is written as `name=value`, with the name that the board prints.
+ * 4. A command arrives in the recipe's scale, and is written as `name=value` in the board's.
  *
  * @example
  * const board = new BoardStream(socket, { sensorId: "uno", sensorName: "Uno", connectorType: "cli", send }, show);

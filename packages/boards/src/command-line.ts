@@ -1,5 +1,5 @@
 import type { RecipeColumn } from "@sensocto/formats";
-import { type CommandValue, isChoice } from "@sensocto/protocol";
+import { type CommandValue, isChoice, isIdentityScale, scaled } from "@sensocto/protocol";
 
 /** A sketch's `toInt` reads no exponent. */
 const PLAIN = new Intl.NumberFormat("en-US", {
@@ -9,12 +9,26 @@ const PLAIN = new Intl.NumberFormat("en-US", {
 });
 
 /**
- * Returns a command's value as a board prints it. The server has converted a number to the board's scale already. A switch
- * is 1 or 0 after the column's scale, so a factor of -1 and an offset of 1 serve a relay that is active low.
+ * Returns the text that a board would print for a value of a signal. On is 1. The server leaves the column to this
+ * function, because a board's client also applies it.
+ *
+ * @throws Error if no printed number gives the value.
  */
-export function printedAs(value: CommandValue, { factor = 1, offset = 0 }: RecipeColumn): string {
-	if (typeof value === "string") return value;
-	return PLAIN.format(typeof value === "number" ? value : (Number(value) - offset) / (factor || 1));
+export function printedAs(
+	value: CommandValue,
+	{ factor = 1, offset = 0, states = {} }: RecipeColumn,
+): string {
+	const number = Number(value);
+	const code = Object.keys(states).find((key) => states[key] === value || Number(states[key]) === number);
+	if (code !== undefined) return code;
+	if (typeof value === "string" && (Number.isNaN(number) || isIdentityScale({ factor, offset })))
+		return value;
+	const raw = (number - offset) / factor;
+	if (!Number.isFinite(raw)) throw new Error("The recipe's factor cannot be reversed.");
+	// `toInt` would read the noise of the division in 0.99999999998 as 0.
+	const integer = Math.round(raw);
+	const isInteger = Math.abs(scaled(integer, { factor, offset }) - number) <= 1e-12 * Math.abs(number);
+	return PLAIN.format(isInteger ? integer : raw);
 }
 
 /** Returns the line `name=value`. @throws Error if a part could end the line, or the name is ambiguous. */
