@@ -55,7 +55,7 @@ describeWith(PYTHON, "Home Assistant", () => {
 		await Promise.all([startBroker(), startServer(ports[1]!), home.start()]);
 		await send("cellar", { leak: false });
 		const other_settings = { set_client_cert: false, set_ca_cert: "off" };
-		await home.add("mqtt", { broker: "127.0.0.1", port: 1883, other_settings });
+		await home.add("mqtt", { next_step_id: "broker" }, { broker: "127.0.0.1", port: 1883, other_settings });
 		await home.add(
 			"influxdb",
 			{ next_step_id: "configure_v1" },

@@ -38,8 +38,8 @@ class World {
 	/** The time at which each final state was stored. */
 	readonly #storedAt = new Map<string, number>();
 	readonly #deliveries = new Map<string, number>();
-	/** The speeds that the device has reported, with the times at which it had them. */
-	readonly #reports: { value: number; at: number }[] = [];
+	/** The values that the device has reported, with the times at which it had them. */
+	readonly #reports: { attributeId: string; value: number; at: number }[] = [];
 	/** The device's connection, or undefined while it sleeps. */
 	#link: (Outlet & { readonly node: Node }) | undefined;
 	#speed = 0;
@@ -82,15 +82,19 @@ class World {
 	}
 
 	#checkEnd(): void {
-		for (const { attributeId, createdAt, id, state, value } of this.rows.values()) {
+		for (const { attributeId, createdAt, id, isSpent, state, value } of this.rows.values()) {
 			this.#require(state !== "waiting", `${id} has no final state`);
 			this.#require((this.#seen.get(id) ?? state) === state, `the final state of ${id} has changed`);
 			if (state !== "confirmed") continue;
-			const wasReported = this.#reports.some((each) => each.value === value && each.at >= createdAt - 2_000);
+			// A sample names no command, so the report of an earlier one can confirm it within the clocks' tolerance.
+			const reports = this.#reports.filter(
+				(each) => each.attributeId === attributeId && each.value === Number(value),
+			);
 			this.#require(
-				attributeId === "bell" ? this.#deliveries.has(id) : wasReported,
+				reports.some(({ at }) => at >= createdAt - 2_000),
 				`${id} is wrongly confirmed`,
 			);
+			this.#require(attributeId !== "bell" || isSpent, `${id} is confirmed before its delivery`);
 		}
 		for (const { watchers } of this.#nodes) this.#require(watchers.size === 0, "a watcher remains");
 	}
@@ -224,7 +228,7 @@ class World {
 	#report(attributeId: string, value: number, ageMs = 0): void {
 		const node = this.#link?.node;
 		const at = this.clock.now() - ageMs;
-		if (attributeId === "speed") this.#reports.push({ value, at });
+		this.#reports.push({ attributeId, value, at });
 		const arrive = (): void => {
 			if (!node?.isAlive) return;
 			if (attributeId === "speed") this.#newestAt = Math.max(this.#newestAt, at);

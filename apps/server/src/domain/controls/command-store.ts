@@ -4,9 +4,9 @@ import type { Schema } from "../../infrastructure/database/schema.ts";
 import { type Command, type CommandEvent, type Step, step } from "./command.ts";
 import type { CommandsTable } from "./tables.ts";
 
-/** The stored commands. Each method is atomic, so that all nodes agree on the order of a command's events. */
+/** The stored commands. Each change is atomic, so that all nodes agree on the order of a command's events. */
 export interface CommandStore {
-	/** Adds a command, and ends the one that waits for the same signal. */
+	/** Ends the command that waits for the same signal, and adds this one. */
 	add(command: Command): Promise<void>;
 	/** Applies an event to a command. Returns undefined if there is no such command. */
 	apply(id: string, event: CommandEvent): Promise<Step | undefined>;
@@ -24,31 +24,26 @@ export class CommandRows implements CommandStore {
 
 	async add(command: Command): Promise<void> {
 		const { attributeId, control, createdAt, expiresAt, id, sensorId, value } = command;
-		await this.#kysely.transaction().execute(async (db) => {
-			// A signal without a waiting command has no row to lock.
-			await sql`select pg_advisory_xact_lock(hashtextextended(${`command ${attributeId} ${sensorId}`}, 0))`.execute(
-				db,
+		const insert = this.#kysely
+			.insertInto("commands")
+			.values({
+				id,
+				sensor_id: sensorId,
+				attribute_id: attributeId,
+				control: JSON.stringify(control),
+				value: JSON.stringify(value),
+				created_at: new Date(createdAt),
+				expires_at: new Date(expiresAt),
+				...stateOf(command),
+			})
+			// A unique index admits one waiting command per signal.
+			.onConflict((conflict) =>
+				conflict.columns(["sensor_id", "attribute_id"]).where("state", "=", sql.lit("waiting")).doNothing(),
 			);
-			const row = await waitingRows(db, sensorId)
-				.where("attribute_id", "=", attributeId)
-				.forUpdate()
-				.executeTakeFirst();
-			const older = row && commandOf(row);
-			if (older) await update(db, older, step(older, { type: "newer command", now: createdAt }).command);
-			await db
-				.insertInto("commands")
-				.values({
-					id,
-					sensor_id: sensorId,
-					attribute_id: attributeId,
-					control: JSON.stringify(control),
-					value: JSON.stringify(value),
-					created_at: new Date(createdAt),
-					expires_at: new Date(expiresAt),
-					...stateOf(command),
-				})
-				.execute();
-		});
+		while ((await insert.executeTakeFirst()).numInsertedOrUpdatedRows === 0n) {
+			const older = (await this.waiting(sensorId)).find((each) => each.attributeId === attributeId);
+			if (older !== undefined) await this.apply(older.id, { type: "newer command", now: createdAt });
+		}
 	}
 
 	async apply(id: string, event: CommandEvent): Promise<Step | undefined> {
@@ -67,7 +62,10 @@ export class CommandRows implements CommandStore {
 	}
 
 	async waiting(sensorId?: string): Promise<Command[]> {
-		return (await waitingRows(this.#kysely, sensorId).orderBy("created_at").execute()).map(commandOf);
+		// A literal lets the planner use the partial index.
+		const all = this.#kysely.selectFrom("commands").selectAll().where("state", "=", sql.lit("waiting"));
+		const query = sensorId === undefined ? all : all.where("sensor_id", "=", sensorId);
+		return (await query.orderBy("created_at").execute()).map(commandOf);
 	}
 
 	/** Deletes the commands that have ended before a time in ms. Returns their number. */
@@ -82,12 +80,6 @@ export class CommandRows implements CommandStore {
 	get #kysely(): Kysely<Schema> {
 		return this.#database.get().kysely;
 	}
-}
-
-function waitingRows(db: Kysely<Schema>, sensorId: string | undefined) {
-	// A literal lets the planner use the partial index.
-	const all = db.selectFrom("commands").selectAll().where("state", "=", sql.lit("waiting"));
-	return sensorId === undefined ? all : all.where("sensor_id", "=", sensorId);
 }
 
 /** Returns false if another event has changed the command since it was read. */

@@ -53,7 +53,7 @@ interface WaitingSensor {
 /**
  * Delivers commands, and passes their events to the state machine.
  *
- * 1. The store decides. A command is stored before it is sent, each delivery consults the store, and only stored states
+ * 1. The store decides. A command is stored before it is sent, each later delivery consults the store, and only stored states
  *    are reported. Every node may therefore offer every command to its own outlets.
  * 2. A command that has ended on this node is not sent from it, even while the store is unavailable.
  * 3. An outlet gets a command once, unless {@link repeat} is called.
@@ -105,6 +105,11 @@ export class Commands implements Worker {
 			await this.#flush();
 			await this.#context.store.add(command);
 			this.#remember(command);
+			// If the delivery waited, a report in transit could confirm the command while the device carries out the previous one.
+			const waiting = this.#waitingOf(command.sensorId).find((each) => each.command === command);
+			const result = step(command, { type: "device is reachable", now: this.#context.clock.now() });
+			if (waiting !== undefined && result.sends && result.command === command)
+				this.#send(waiting, this.#context.outletsOf(command.sensorId));
 		});
 		this.#wakeReaders(command.sensorId);
 		this.offer(command.sensorId);
@@ -165,14 +170,10 @@ export class Commands implements Worker {
 
 	/** Sends a sensor's waiting commands to the outlets that reach its device. A button goes to the first only. */
 	deliver(sensorId: string, outlets: () => Iterable<Outlet>): Promise<void> {
-		const { clock, isAccepted, store } = this.#context;
-		const targetsOf = (waiting: Waiting): Outlet[] =>
-			this.#isWaiting(waiting) && isAccepted(waiting.command)
-				? [...outlets()].filter((outlet) => isOpenFor(outlet, waiting))
-				: [];
+		const { clock, store } = this.#context;
 		return this.#queue.run(sensorId, async () => {
 			for (const waiting of this.#waitingOf(sensorId)) {
-				if (waiting.command.isSpent || targetsOf(waiting).length === 0) continue;
+				if (waiting.command.isSpent || this.#targetsOf(waiting, outlets()).length === 0) continue;
 				const result = await store.apply(waiting.command.id, {
 					type: "device is reachable",
 					now: clock.now(),
@@ -181,11 +182,7 @@ export class Commands implements Worker {
 				else this.#forget(waiting);
 				// The command may have ended while the store was busy.
 				this.#handle(waiting, { type: "time passes", now: clock.now() });
-				if (!result?.sends) continue;
-				for (const outlet of targetsOf(waiting).slice(0, result.command.isSpent ? 1 : undefined)) {
-					waiting.sentTo.add(outlet);
-					outlet.send(waiting.command);
-				}
+				if (result?.sends) this.#send(waiting, outlets());
 			}
 		});
 	}
@@ -212,6 +209,21 @@ export class Commands implements Worker {
 		});
 		this.#wakeReaders(sensorId);
 		this.offer(sensorId);
+	}
+
+	#targetsOf(waiting: Waiting, outlets: Iterable<Outlet>): Outlet[] {
+		const isDue = this.#isWaiting(waiting) && this.#context.isAccepted(waiting.command);
+		return isDue ? [...outlets].filter((outlet) => isOpenFor(outlet, waiting)) : [];
+	}
+
+	#send(waiting: Waiting, outlets: Iterable<Outlet>): void {
+		for (const outlet of this.#targetsOf(waiting, outlets).slice(
+			0,
+			waiting.command.isSpent ? 1 : undefined,
+		)) {
+			waiting.sentTo.add(outlet);
+			outlet.send(waiting.command);
+		}
 	}
 
 	async #flush(): Promise<void> {

@@ -27,11 +27,11 @@ export class UsualIntervals {
 		open: (attributeId: string) => LastSamples,
 	): Promise<number> {
 		const requestMs = record.lastRequest?.intervalMs ?? 0;
-		const measured = attributes.filter(
-			(each) => each.rate_hz > 0 && typeOfAttribute(each).delivery !== "event",
-		);
-		if (measured.length > 0)
-			return Math.max(requestMs, Math.min(...measured.map((each) => each.interval_ms)));
+		const known = attributes.filter((each) => {
+			const isStated = typeof record.store?.get(each.attribute_id)?.meta.samplingRateHz === "number";
+			return (each.rate_hz > 0 || isStated) && typeOfAttribute(each).delivery !== "event";
+		});
+		if (known.length > 0) return Math.max(requestMs, Math.min(...known.map((each) => each.interval_ms)));
 		const reported = attributes.flatMap(({ attribute_id, last_value }) =>
 			last_value === null ? [] : { id: attribute_id, at: last_value.timestamp },
 		);

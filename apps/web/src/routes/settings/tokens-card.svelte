@@ -84,7 +84,7 @@ const end = (token: TokenEntry) =>
 			<input class="input" type="number" min="1" max="3650" placeholder="No expiry" bind:value={days}></label
 		>
 		<label class="check"
-			><input type="checkbox" class="checkbox" bind:checked={mayCommand}> Can send commands</label
+			><input type="checkbox" class="checkbox" bind:checked={mayCommand}><span>Can send commands</span></label
 		>
 		<button type="submit" class="btn" data-testid="make-token">Create token</button>
 	</form>
