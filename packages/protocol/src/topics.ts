@@ -2,7 +2,7 @@ import type { ErrorCode } from "./errors.ts";
 
 /** Kind of channel that a topic addresses; `unknown` matches no channel. */
 export type TopicKind =
-	| ("sensor" | "connector" | "viewer" | "viewer_data" | "room" | "lobby" | "doc" | "call")
+	| ("sensor" | "connector" | "viewer" | "viewer_data" | "room" | "lobby" | "doc" | "call" | "live")
 	| ("lvntest" | "phoenix" | "unknown");
 
 /** A parsed topic: its kind, its id or token, and the canonical spelling shared by all aliases. */
@@ -25,6 +25,7 @@ export const TOPIC_PREFIXES: readonly (readonly [prefix: string, kind: TopicKind
 	["lobby:", "lobby", "lobby:"],
 	["doc:", "doc", "doc:"],
 	["call:", "call", "call:"],
+	["live:", "live", "live:"],
 ];
 
 /**

@@ -75,6 +75,9 @@ export interface Sharing {
 	readonly leftAt: number | null;
 }
 
+/** How a sensor is shared with live links, by the id of the link. */
+export type LinkSharing = Readonly<Record<string, Sharing>>;
+
 /** A time range in ms that includes both ends. Either end can be infinite. */
 export interface ReadableRange {
 	readonly from: number;

@@ -34,7 +34,13 @@ type Credential =
 			readonly pairing?: Pairing;
 	  }
 	/** A viewer token: may see these sensors (null for all), within the permissions of its creator. */
-	| { readonly kind: "view"; readonly sensors: ReadonlySet<string> | null; readonly person?: Person }
+	| {
+			readonly kind: "view";
+			readonly sensors: ReadonlySet<string> | null;
+			readonly person?: Person;
+			/** Set for a live link, which reads only through its own grants; see `live-links.ts`. */
+			readonly linkId?: string;
+	  }
 	| User
 	| Guest;
 

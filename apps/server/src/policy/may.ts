@@ -17,6 +17,7 @@ import {
 	withheldRanges,
 } from "./grants.ts";
 import { actorOf, type Identity, isAdmin, type Person, personOf, readerOf } from "./identity.ts";
+import { rangesForLink } from "./live-links.ts";
 import { ALL_READERS, audiencesOf, sharedOnlyIn } from "./notes.ts";
 import { isOwnData } from "./own-data.ts";
 import { pairingAllows } from "./pairing.ts";
@@ -77,6 +78,8 @@ export function may(who: Identity, action: Action, resource: Resource): boolean 
 	if (resource.kind === "sensor" && resource.formulaOf !== undefined)
 		return isRead && readsFormula(who, resource);
 	if (resource.kind === "saved view") return actorOf(who)?.id === resource.owner;
+	const linked = resource.kind === "sensor" ? rangesForLink(who, resource) : undefined;
+	if (linked !== undefined) return linked.length > 0;
 	if (resource.kind === "session" && resource.isRoomDeleted)
 		return action === "see" && resource.sensors.some((sensor) => isOwnData(who, sensor));
 	const reader = readerOf(who);
@@ -118,7 +121,8 @@ export function readableRanges(
 ): readonly ReadableRange[] {
 	if (!may(who, "see past", sensor)) return [];
 	const reader = readerOf(who);
-	return reader === null ? ALL_TIME : rangesFor(reader, sensor, clockOffsetMs);
+	if (reader === null) return ALL_TIME;
+	return rangesForLink(who, sensor, clockOffsetMs) ?? rangesFor(reader, sensor, clockOffsetMs);
 }
 
 /** Whether a caller may read any of a sensor's samples between two server times in ms. */

@@ -1,5 +1,5 @@
 import type { AnnotationAudience } from "@sensocto/protocol/schemas";
-import type { ReadableRange, Sharing } from "./grants.ts";
+import type { LinkSharing, ReadableRange, Sharing } from "./grants.ts";
 import type { RoomResource } from "./rooms.ts";
 
 /** Who may see a sensor besides its owner: no one, the members of rooms that it is shared with, or everyone. */
@@ -16,6 +16,7 @@ export interface SensorResource {
 	readonly rooms: Iterable<readonly [RoomResource, Sharing]>;
 	/** The grants to everyone, which count while the sensor is public. Without them, a public sensor shares all times. */
 	readonly publicSharing?: Sharing | undefined;
+	readonly linkSharing?: LinkSharing | undefined;
 	/** Whether the sensor was ever withdrawn from a room. */
 	readonly wasWithdrawn?: boolean;
 	/** True if the sensor has never received data. The first sender becomes its owner. */

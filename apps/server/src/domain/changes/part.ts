@@ -86,5 +86,7 @@ export function changesPart({ clock, parts }: Base, dependencies: Dependencies) 
 		feeds.report("rooms", id, (who) => may(who, "see", store.resource(id))),
 	);
 
-	return parts.make({ viewerFeed: (viewer) => feeds.feed(viewer) });
+	return parts.make({ viewerFeed: (viewer) => feeds.feed(viewer) }, { feeds });
 }
+
+export type ChangesPart = ReturnType<typeof changesPart>;

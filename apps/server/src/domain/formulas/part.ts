@@ -84,6 +84,7 @@ export function formulasPart(
 	const reader = new FormulaReader({ ...shared, statuses });
 	const editor = new FormulaEditor({ ...shared, reader, gate: database.gate });
 	const listed = new FormulaSensors({ ...shared, statuses });
+	const budgetOf = liveBudgets(clock);
 	const supervisor = new Ref<Supervisor>("the formula supervisor");
 	const runs = new Ref<FormulaRuns>("the running formulas");
 	const watchersOf = (sensorId: string): readonly SensorWatcher[] =>
@@ -146,7 +147,7 @@ export function formulasPart(
 		new FormulaRuns({
 			...shared,
 			backlogs,
-			budgetOf: liveBudgets(clock),
+			budgetOf,
 			log,
 			reader,
 			retries,
@@ -181,8 +182,10 @@ export function formulasPart(
 		},
 		{
 			backlogs,
+			budgetOf,
 			deletionListeners,
 			editor,
+			reader,
 			sampleListeners,
 			statuses,
 			store,

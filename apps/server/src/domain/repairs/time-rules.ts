@@ -57,6 +57,7 @@ export const TIME_RULES = {
 	"recordings.clock_offsets": moveRecordings,
 	"sensor_grants.grants": moveGrants,
 	"sensors.public_sharing": moveGrants,
+	"sensors.link_sharing": moveGrants,
 	"thresholds.pending": WITH_ANNOUNCEMENT,
 	"thresholds.state_details": WITH_ANNOUNCEMENT,
 } as const satisfies { readonly [Key in Column]?: Rule | typeof WITH_SAMPLES | typeof WITH_ANNOUNCEMENT };

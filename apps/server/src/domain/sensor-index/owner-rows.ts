@@ -20,6 +20,7 @@ export type OwnerRow = Pick<
 	| "id"
 	| "external_id"
 	| "guest_id"
+	| "link_sharing"
 	| "owner_id"
 	| "public_sharing"
 	| "replay"
@@ -43,6 +44,8 @@ export interface OwnerChange {
 	readonly keepsRoomsHidden?: true;
 	/** Closes, reopens or deletes the grants to everyone, or extends them over all earlier times. */
 	readonly publicGrants?: "pause" | "resume" | "withdraw" | "all history";
+	/** Shares the sensor with a live link. Only `resumes` ends a stop of a link that has it already. */
+	readonly link?: { readonly id: string; readonly resumes: boolean };
 }
 
 /** Reads and writes the owners and visibilities in the table `sensors`. */
@@ -67,6 +70,7 @@ export class OwnerRows {
 				"guest_id",
 				"visibility",
 				"public_sharing",
+				"link_sharing",
 				"replay",
 				"was_withdrawn",
 			]);

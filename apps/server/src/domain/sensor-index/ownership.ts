@@ -4,7 +4,7 @@ import type { Logger } from "pino";
 import type { Schema } from "../../infrastructure/database/schema.ts";
 import { PendingWrites } from "../../infrastructure/pending-writes.ts";
 import { SetIndex } from "../../infrastructure/set-index.ts";
-import type { Sharing } from "../../policy/grants.ts";
+import type { LinkSharing, Sharing } from "../../policy/grants.ts";
 import { type Identity, isGuestId, personOf } from "../../policy/identity.ts";
 import type { SensorResource, Visibility } from "../../policy/resources.ts";
 import type { RoomResource } from "../../policy/rooms.ts";
@@ -20,6 +20,7 @@ interface Owned extends SensorResource {
 	visibility: Visibility;
 	readonly rooms: Map<RoomResource, Sharing>;
 	publicSharing?: Sharing | undefined;
+	linkSharing?: LinkSharing | undefined;
 	wasWithdrawn?: boolean;
 	original?: SensorResource;
 	replayed?: NonNullable<SensorResource["replayed"]>;
@@ -50,12 +51,15 @@ export interface OwnershipContext {
 	readonly isShared: boolean;
 }
 
+/** The grants that are stored in a sensor's own row. */
+export type OwnGrants = Pick<SensorResource, "linkSharing" | "publicSharing">;
+
 /** Calls `write` in a transaction that also changes a sensor's grants. `load` loads the rooms' new grants. */
 export type ChangeWithGrants = (
 	sensorId: string,
 	change: OwnerChange,
 	write: (db: Kysely<Schema>) => Promise<void>,
-) => Promise<{ readonly publicSharing: Sharing | undefined; load(): Promise<void> }>;
+) => Promise<{ readonly own: OwnGrants; load(): Promise<void> }>;
 
 /**
  * Tracks the owner and visibility of each sensor, and reports their changes to its {@link SensorAudience}.
@@ -289,7 +293,7 @@ export class Ownership {
 		await this.#insert(owned);
 		const write = (db?: Kysely<Schema>): Promise<void> => this.#context.rows.change(id, change, db);
 		const grants = await (this.changeWithGrants?.(id, change, write) ?? write());
-		owned.publicSharing = grants?.publicSharing;
+		Object.assign(owned, grants?.own);
 		this.#assign(id, owner === undefined ? owned.owner : owner, visibility ?? owned.visibility);
 		if (owner !== undefined) this.#ownerListeners.emit(id);
 		this.audience.sensorChanged(id);
@@ -300,13 +304,13 @@ export class Ownership {
 	async storeVisibility(
 		id: string,
 		change: Pick<OwnerChange, "visibility">,
-		publicSharing: Sharing | undefined,
+		grants: OwnGrants,
 		db: Kysely<Schema>,
 	): Promise<() => void> {
 		await this.#context.rows.change(id, change, db);
 		return () => {
 			const owned = this.#entry(id);
-			owned.publicSharing = publicSharing;
+			Object.assign(owned, grants);
 			this.#assign(id, owned.owner, change.visibility ?? owned.visibility);
 			this.audience.sensorChanged(id);
 		};
@@ -393,6 +397,7 @@ export class Ownership {
 		sensor.introduced = null;
 		sensor.rowId = id;
 		sensor.publicSharing = public_sharing ?? undefined;
+		sensor.linkSharing = row.link_sharing ?? undefined;
 		sensor.wasWithdrawn = row.was_withdrawn;
 		if (replay !== null) this.#link(sensor, replay as ReplayLink);
 	}

@@ -24,6 +24,7 @@ const MATCHES = {
 	room_tickets: "t.signature = j.subject_id",
 	room_annotations: `${IN_ROOM} and ${BY_ID}`,
 	recordings: BY_ID,
+	view_links: BY_ID,
 } as const;
 
 type Source = keyof typeof MATCHES;
@@ -89,12 +90,14 @@ export const APPLY_LATER: readonly string[] = [
 		remove(source),
 	),
 	remove("sensor_offers", "true"),
+	// The restored view may show more than the link has shown since its last change.
+	remove("view_links", "true"),
 	// The room's document would bring a shared annotation back, so the server removes it from there when it starts.
 	`insert into erasures (kind, subject_ids) select 'annotation', array[j.room_id, j.subject_id]
 		from room_annotations t, ${entries("room_annotations", DELETED)} where ${MATCHES.room_annotations} and t.audience = 'room'`,
 	`${remove("room_annotations")} and t.audience <> 'room'`,
 
-	update("sensors", copied("visibility public_sharing was_withdrawn")),
+	update("sensors", copied("visibility public_sharing link_sharing was_withdrawn")),
 	update(
 		"sensors",
 		copied("owner_id guest_id"),

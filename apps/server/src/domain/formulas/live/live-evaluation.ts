@@ -118,8 +118,10 @@ export class LiveEvaluation {
 		this.#throughMs = range.until;
 		this.#inputs = this.#definition.inputs.map((input) => {
 			const opened = inputs.get(input.name)!;
-			const isShared = opened.signal.readable.at(-1)?.to === Number.POSITIVE_INFINITY;
-			const lastMs = lastRead.get(input.name) ?? NEVER;
+			const readable = opened.signal.readable.at(-1);
+			const isShared = readable?.to === Number.POSITIVE_INFINITY;
+			// The ring buffer also has the samples of a stop, which follow the last one that was read.
+			const lastMs = Math.max(lastRead.get(input.name) ?? NEVER, isShared ? readable.from - 0.5 : NEVER);
 			return new FollowedInput(this.#registry, input, {
 				isShared,
 				lastMs,

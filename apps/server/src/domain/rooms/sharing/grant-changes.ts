@@ -1,5 +1,6 @@
 import { type Grant, isActive, openGrant, rangeOf, type Sharing, UNLIMITED } from "../../../policy/grants.ts";
 import type { Terms } from "../../../policy/sharing.ts";
+import type { LinkSharing } from "../../../policy/grants.ts";
 import type { OwnerChange } from "../../sensor-index/owner-rows.ts";
 import type { Moment } from "./moment.ts";
 
@@ -97,6 +98,30 @@ export function changePublic(
 	const grants = publicGrants === "withdraw" ? [] : base.grants;
 	const after = settle({ ...base, grants, isPaused, isHidden: isPrivate }, now, null);
 	return after.wasStopped ? after : undefined;
+}
+
+/** Returns a sensor's grants to live links after a change. A stop from before a link's creation does not apply to it. */
+export function changeLinks(
+	before: LinkSharing | undefined,
+	{ link, publicGrants, visibility }: OwnerChange,
+	{ isPrivate, wasPrivate }: { readonly isPrivate: boolean; readonly wasPrivate: boolean },
+	now: Moment,
+): LinkSharing | undefined {
+	const stops = publicGrants === "pause" || publicGrants === "withdraw";
+	return mapLinks(link ? { [link.id]: ALWAYS_PUBLIC, ...before } : before, (sharing, id) => {
+		const isResumed = link?.id === id && link.resumes;
+		const staysPaused = sharing.isPaused && !isResumed && visibility !== "public" && publicGrants !== "resume";
+		const isHidden = isPrivate && !isResumed && (sharing.isHidden || !wasPrivate);
+		return settle({ ...sharing, isPaused: stops || staysPaused, isHidden }, now, null);
+	});
+}
+
+/** Applies a change to the state of each link. */
+export function mapLinks(
+	links: LinkSharing | undefined,
+	change: (sharing: Sharing, linkId: string) => Sharing,
+): LinkSharing | undefined {
+	return links && Object.fromEntries(Object.entries(links).map(([id, each]) => [id, change(each, id)]));
 }
 
 const ALWAYS_PUBLIC: Sharing = {

@@ -1,3 +1,5 @@
+import { isDeepStrictEqual } from "node:util";
+import type { OwnGrants } from "../../sensor-index/ownership.ts";
 import { type Kysely, type Selectable, sql } from "kysely";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import type { Outbox } from "../../../infrastructure/database/outbox.ts";
@@ -35,8 +37,9 @@ export interface GrantFilter {
 export interface SensorTransaction {
 	readonly db: Kysely<Schema>;
 	readonly isPrivate: boolean;
-	readonly publicSharing: Sharing | undefined;
-	writePublic(sharing: Sharing | undefined): Promise<unknown>;
+	readonly own: OwnGrants;
+	/** Stores the grants to everyone and to live links. Returns whether they have changed. */
+	writeOwn(grants: OwnGrants): Promise<boolean>;
 	read(roomId?: string): Promise<StoredSharing[]>;
 	/** Whether this transaction has stored the sensor's state in a room. */
 	hasWritten(roomId: string): boolean;
@@ -169,21 +172,28 @@ export class GrantRows {
 			await lockGrants(db, sensorId);
 			const sensor = await db
 				.selectFrom("sensors")
-				.select(["public_sharing", "visibility"])
+				.select(["link_sharing", "public_sharing", "visibility"])
 				.where("external_id", "=", sensorId)
 				.executeTakeFirst();
+			const own = {
+				linkSharing: sensor?.link_sharing ?? undefined,
+				publicSharing: sensor?.public_sharing ?? undefined,
+			};
 			const written = this.#written.get(db) ?? new Set();
 			this.#written.set(db, written);
 			return work({
 				db,
 				isPrivate: sensor?.visibility === "private",
-				publicSharing: sensor?.public_sharing ?? undefined,
-				writePublic: (sharing) =>
-					db
+				own,
+				writeOwn: async (grants) => {
+					if (isDeepStrictEqual(grants, own)) return false;
+					await db
 						.updateTable("sensors")
-						.set({ public_sharing: sharing === undefined ? null : JSON.stringify(sharing) })
+						.set({ link_sharing: toJson(grants.linkSharing), public_sharing: toJson(grants.publicSharing) })
 						.where("external_id", "=", sensorId)
-						.execute(),
+						.execute();
+					return true;
+				},
 				read: (roomId) => this.read({ roomId, sensorId }, db),
 				hasWritten: (roomId) => written.has(roomId + sensorId),
 				write: async (roomId, sharing, event) => {
@@ -224,6 +234,8 @@ export class GrantRows {
 /** A sensor has no row to lock before its first sample. Unlike a session lock, this one works behind a pooler. */
 const lockGrants = (db: Kysely<Schema>, id: string): Promise<unknown> =>
 	sql`select pg_advisory_xact_lock(hashtextextended(${`grants of ${id}`}, 0))`.execute(db);
+
+const toJson = (value: object | undefined): string | null => (value ? JSON.stringify(value) : null);
 
 const membershipsOf = (personId: string) => (isGuestId(personId) ? "room_guests" : "room_memberships");
 

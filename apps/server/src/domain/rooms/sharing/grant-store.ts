@@ -5,11 +5,11 @@ import type { Schema } from "../../../infrastructure/database/schema.ts";
 import type { Retries } from "../../../infrastructure/retries.ts";
 import { type Grant, isActive, type Sharing } from "../../../policy/grants.ts";
 import type { OwnerChange } from "../../sensor-index/owner-rows.ts";
-import type { ChangeWithGrants, Ownership } from "../../sensor-index/ownership.ts";
+import type { ChangeWithGrants, OwnGrants, Ownership } from "../../sensor-index/ownership.ts";
 import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 import type { Room, RoomEvent } from "../room.ts";
 import type { RoomStore } from "../room-store.ts";
-import { changePublic, followClock, settle, startsInFuture } from "./grant-changes.ts";
+import { changeLinks, changePublic, followClock, mapLinks, settle, startsInFuture } from "./grant-changes.ts";
 import { afterEvent, type GrantEvent } from "./grant-events.ts";
 import type { GrantRows, SensorTransaction } from "./grant-rows.ts";
 import { type Moment, type MomentContext, momentOf } from "./moment.ts";
@@ -100,9 +100,9 @@ export class GrantStore {
 	/** Keeps a sensor's new samples out of its closed grants and within its open ones, after its device's clock was set. */
 	async clockSet({ clock: deviceClock, id }: SensorRecord): Promise<void> {
 		const { clock, ownership } = this.#context;
-		const { publicSharing, rooms } = ownership.resource(id);
+		const { linkSharing = {}, publicSharing, rooms } = ownership.resource(id);
 		const now = { serverMs: clock.now(), provenOffsetMs: deviceClock?.provenOffsetMs ?? null };
-		const all = [publicSharing, ...Array.from(rooms, ([, sharing]) => sharing)];
+		const all = [publicSharing, ...Object.values(linkSharing), ...Array.from(rooms, ([, sharing]) => sharing)];
 		const isAffected = (each: Sharing): boolean =>
 			followClock(each, now) !== each || startsInFuture(each, now);
 		if (!all.some((sharing) => sharing !== undefined && isAffected(sharing))) return;
@@ -134,21 +134,22 @@ export class GrantStore {
 		db: Kysely<Schema>,
 		change: (grant: Grant) => Grant,
 	): Promise<(() => Promise<void>) | undefined> {
-		const changed = (sharing: Sharing | undefined): Sharing | undefined =>
-			sharing && { ...sharing, grants: sharing.grants.map(change) };
+		const changed = (sharing: Sharing): Sharing => ({ ...sharing, grants: sharing.grants.map(change) });
 		const events = new Map<string, RoomEvent>();
 		const write = async (transaction: SensorTransaction): Promise<(() => Promise<void>) | undefined> => {
 			for (const [roomId, { sharing }] of await this.#read(transaction, sensorId)) {
-				const after = changed(sharing);
+				const after = sharing && changed(sharing);
 				const event = eventOf(sensorId, sharing, after);
 				if (event === undefined) continue;
 				await transaction.write(roomId, after, event);
 				events.set(roomId, event);
 			}
-			const publicSharing = changed(transaction.publicSharing);
-			const changesPublic = !isDeepStrictEqual(publicSharing, transaction.publicSharing);
-			if (changesPublic) await transaction.writePublic(publicSharing);
-			return changesPublic || events.size > 0 ? () => this.#load(sensorId, events) : undefined;
+			const { linkSharing, publicSharing } = transaction.own;
+			const changesOwn = await transaction.writeOwn({
+				linkSharing: mapLinks(linkSharing, changed),
+				publicSharing: publicSharing && changed(publicSharing),
+			});
+			return changesOwn || events.size > 0 ? () => this.#load(sensorId, events) : undefined;
 		};
 		return this.#context.rows.lock(sensorId, write, db);
 	}
@@ -215,11 +216,11 @@ export class GrantStore {
 		{ change, sensorId }: VisibilityStep,
 		now: Moment,
 	): Promise<Effect> {
-		const { load, publicSharing } = await this.#changeGrants(transaction, sensorId, change, now);
+		const { load, own } = await this.#changeGrants(transaction, sensorId, change, now);
 		const apply = await this.#context.ownership.storeVisibility(
 			sensorId,
 			change,
-			publicSharing,
+			own,
 			transaction.db,
 		);
 		return { apply, load };
@@ -246,7 +247,8 @@ export class GrantStore {
 		const { isSamePerson, keepsRoomsHidden, owner, visibility } = change;
 		const wasPrivate = transaction.isPrivate;
 		const isPrivate = visibility === undefined ? wasPrivate : visibility === "private";
-		const isNewOwner = owner !== undefined && owner !== this.#context.ownership.resource(sensorId).owner;
+		const formerOwner = this.#context.ownership.resource(sensorId).owner;
+		const isNewOwner = owner !== undefined && owner !== formerOwner;
 		const reveals = wasPrivate && !isPrivate && !keepsRoomsHidden;
 		const events = new Map<string, RoomEvent>();
 		for (const [roomId, before] of await this.#read(transaction, sensorId)) {
@@ -258,11 +260,15 @@ export class GrantStore {
 			await transaction.write(roomId, after, event);
 			events.set(roomId, event);
 		}
-		const own = isNewOwner && !isSamePerson ? undefined : transaction.publicSharing;
-		const publicSharing = changePublic(own, change, isPrivate, now);
-		if (!isDeepStrictEqual(publicSharing, transaction.publicSharing))
-			await transaction.writePublic(publicSharing);
-		return { load: () => this.#load(sensorId, events), publicSharing };
+		const kept: OwnGrants = isNewOwner && !isSamePerson ? {} : transaction.own;
+		// An admin's link continues if that admin takes over a sensor without an owner.
+		const { linkSharing } = formerOwner === null ? transaction.own : kept;
+		const own = {
+			linkSharing: changeLinks(linkSharing, change, { isPrivate, wasPrivate }, now),
+			publicSharing: changePublic(kept.publicSharing, change, isPrivate, now),
+		};
+		await transaction.writeOwn(own);
+		return { load: () => this.#load(sensorId, events), own };
 	}
 
 	/** Returns the state after a step, and the room's event unless nothing changes. */
