@@ -1,7 +1,7 @@
-import { gzipSync } from "node:zlib";
 import type { Page } from "@playwright/test";
 import type { BenchContext, Result } from "./benchmark.ts";
 import { startBrowser } from "./load/browser.ts";
+import { countBytes } from "./load/count-bytes.ts";
 import { SensoctoServer } from "./sensocto-server.ts";
 import { median, significant } from "./statistics.ts";
 
@@ -59,17 +59,10 @@ interface Visit {
 
 /** Joins the room through the UI, as a visitor would. */
 async function joinRoom(page: Page, address: string): Promise<Visit> {
-	const bodies: Promise<number>[] = [];
+	const bytes = countBytes(page);
 	let scripts = 0;
 	page.on("response", (response) => {
 		if (response.request().resourceType() === "script") scripts++;
-		const headers = response.headers();
-		const sizeOf = async (): Promise<number> => {
-			const body = await response.body();
-			return headers["content-encoding"] === undefined ? body.length : gzipSync(body).length;
-		};
-		// A redirect has no body.
-		bodies.push(sizeOf().catch(() => 0));
 	});
 	const started = performance.now();
 	await page.goto(address, { waitUntil: "commit" });
@@ -81,7 +74,7 @@ async function joinRoom(page: Page, address: string): Promise<Visit> {
 		.first()
 		.waitFor({ timeout: TIMEOUT_MS });
 	const ms = performance.now() - started;
-	return { promptMs, ms, scripts, bytes: (await Promise.all(bodies)).reduce((sum, size) => sum + size, 0) };
+	return { promptMs, ms, scripts, bytes: await bytes() };
 }
 
 export async function run({ log, repeats, root }: BenchContext): Promise<Result> {

@@ -149,6 +149,13 @@ export const TARGETS: Readonly<Record<string, Targets>> = {
 	ingestion: { "*: CPU ratio": atMost(1) },
 	"iroh-peer": { "browser joins": atMost(2_000), module: atMost(1), "file to sendme": atLeast(4) },
 	"join-room": { "first live value": NO_SLOWER, loaded: atMost(300) },
+	"live-link": {
+		"CPU time": atMost(0.5),
+		"age at the 95th percentile": atMost(250),
+		"CPU time, over that of polling": atMost(0.1),
+		"first value": atMost(1_000),
+		loaded: atMost(300),
+	},
 	modules: exact({
 		"PredictiveLoadBalancer: age of the first value, on / off": atMost(0.9),
 		"*: weighted age, on / off": atMost(0.9),

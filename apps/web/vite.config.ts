@@ -4,6 +4,7 @@ import { brotliCompressSync, constants, gzipSync } from "node:zlib";
 import { svelte } from "@sveltejs/vite-plugin-svelte";
 import tailwind from "@tailwindcss/vite";
 import { defineConfig, type Plugin } from "vite";
+import { livePage } from "./build/live-page.ts";
 import { manual } from "./build/manual.ts";
 import { offlineFiles } from "./build/offline-files.ts";
 import { recordInputs } from "./build/record-inputs.ts";
@@ -54,6 +55,7 @@ export default defineConfig({
 		svelte(),
 		tailwind(),
 		offlineFiles,
+		livePage(() => [texts, omitSymbolFont, svelte(), tailwind()]),
 		compress,
 		recordInputs(root),
 	],

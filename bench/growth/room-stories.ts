@@ -1,8 +1,10 @@
+import { LIVE_LINK_TOPIC } from "@sensocto/protocol";
 import { waitUntil } from "@sensocto/testkit";
 import { uuidV7 } from "../../apps/server/src/infrastructure/database/uuid-v7.ts";
 import { finishedPractice, pacedBeats } from "../../apps/server/test/harness/finished-practice.ts";
 import { PUBLIC_GROUP, seededId } from "./population.ts";
 import type { Scene, Story } from "./side.ts";
+import { Socket } from "./socket.ts";
 
 const PLAN = [{ name: "Breathing", paced: true }];
 
@@ -161,13 +163,21 @@ const simulations = inNewRoom(async ({ admin, maker }, at) => {
 	await admin.delete(own);
 });
 
-const views = inNewRoom(async ({ maker: { caller } }, at) => {
-	const body = { name: "Tank", window_ms: null, lanes: [{ sensor_id: "tank", attribute_id: "level" }] };
+const views = inNewRoom(async ({ maker: { caller, thermometer } }, at) => {
+	const lanes = [{ sensor_id: thermometer, attribute_id: "temperature" }];
+	const body = { name: "Tank", window_ms: 60_000, lanes };
 	const { view } = await caller.post("/api/views", body);
 	const path = `/api/views/${view.id}`;
 	await caller.put(`${at}/view`, { view_id: view.id });
 	await caller.put(path, { ...body, name: "Level" });
 	for (const each of ["/api/views", path, `${at}/view`]) await caller.get(each);
+	const { link } = await caller.post(`${path}/links`, {});
+	await Socket.use(caller, (socket) =>
+		socket.join(LIVE_LINK_TOPIC, { key: new URL(link.url).hash.slice(1) }),
+	);
+	for (const each of ["/api/live-links", `${path}/links`]) await caller.get(each);
+	await caller.post(`${path}/links/${link.id}/resume`, {});
+	await caller.delete(`${path}/links/${link.id}`);
 	await caller.delete(`${at}/view`);
 	await caller.delete(path);
 });

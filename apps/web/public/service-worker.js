@@ -5,12 +5,12 @@
 const CACHE = "page";
 
 /** Paths for which the server does not return the app's HTML. Must match the server's list. */
-const isServerPath = (path) => /^\/(api|assets|socket|health|metrics)(\/|$)/.test(path);
+const isServerPath = (path) => /^\/(api|assets|socket|health|metrics)(\/|$)|^\/live(\.html)?$/.test(path);
 
 /** A tab can also open other files, such as the icon. */
 const isHtml = (response) => response.ok && response.headers.get("content-type")?.startsWith("text/html");
 
-/** Another application can share the site, or use the port later. Only index.html has this script. */
+/** Another application can share the site, or use the port later. Only our pages have this script. */
 const isOwnPage = (html) => html.includes('src="/browser-check.js"');
 
 const findCached = (request) => caches.match(request, { cacheName: CACHE });

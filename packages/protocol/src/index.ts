@@ -139,6 +139,8 @@ export * from "./viewer.ts";
 export * from "./viewer-requests.ts";
 export * from "./views/lane.ts";
 export * from "./views/lanes-query.ts";
+export * from "./views/live-link.ts";
+export * from "./views/point-window.ts";
 export * from "./views/signal-key.ts";
 export * from "./views/signal-order.ts";
 export * from "./views/view.ts";

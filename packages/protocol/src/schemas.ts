@@ -11,6 +11,7 @@ export * from "./schemas/responses/control-responses.ts";
 export * from "./schemas/responses/finished-practice.ts";
 export * from "./schemas/responses/formula-responses.ts";
 export * from "./schemas/responses/import-responses.ts";
+export * from "./schemas/responses/live-link-responses.ts";
 export * from "./schemas/responses/maintenance-responses.ts";
 export * from "./schemas/responses/message-responses.ts";
 export * from "./schemas/responses/note-responses.ts";

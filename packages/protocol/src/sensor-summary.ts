@@ -12,3 +12,9 @@ export type TimeCorrection = NonNullable<SensorSummary["time_corrections"]>[numb
 
 /** Summary of an attribute for lists and tiles. */
 export type AttributeSummary = z.infer<typeof attributeSummarySchema>;
+
+/** The connector ids of imported files and of uploaded practice. Viewers open such a sensor at its samples, and not at the present. */
+export const RECORDING_CONNECTORS: readonly string[] = ["import", "practice"];
+
+/** The connector names of devices that send single messages and do not name themselves. */
+export const MESSAGE_CONNECTORS: readonly string[] = ["HTTP", "MQTT"];

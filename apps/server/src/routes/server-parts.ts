@@ -46,6 +46,7 @@ import type { adminPart } from "../web/admin/part.ts";
 import type { devicesPart } from "../web/devices/part.ts";
 import type { httpPart } from "../web/http/part.ts";
 import type { httpDataPart } from "../web/http-data/part.ts";
+import type { liveLinksPart } from "../web/live-links/part.ts";
 import type { liveValuesPart } from "../web/live-values/part.ts";
 import type { payloadsPart } from "../web/payloads/part.ts";
 import type { CodeGuard } from "../web/rooms/code-guard.ts";
@@ -85,6 +86,7 @@ export interface ServerParts {
 	readonly imports: ReturnType<typeof importsPart>;
 	readonly iroh: ReturnType<typeof irohPart>;
 	readonly isDraining: () => boolean;
+	readonly liveLinks: ReturnType<typeof liveLinksPart>;
 	readonly liveValues: ReturnType<typeof liveValuesPart>;
 	readonly load: ReturnType<typeof loadPart>;
 	readonly mail: ReturnType<typeof mailPart>;

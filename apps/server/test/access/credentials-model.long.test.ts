@@ -5,6 +5,7 @@ import { loadOrCreateIdentity } from "../../src/storage/iroh/node-identity.ts";
 import { AUTH_REQUIRED, Caller } from "../harness/access-fixture.ts";
 import { entrances, newGuest, reachesRoom, type Scene } from "../harness/access-model/credentials.ts";
 import { type Route, routesOf } from "../harness/access-model/routes.ts";
+import { createLink } from "../harness/link-holder.ts";
 import { TestServer } from "../launch-server.ts";
 
 /** A kind of credential, and all entrances that accept it. Only those with `room` give access to the room or its signals. */
@@ -107,6 +108,11 @@ const KINDS: Record<string, Kind> = {
 	"a viewer token": {
 		issue: async ({ ann }) => (await ann.ok("POST", "/api/viewer-tokens", {})).token,
 		accepted: { "channel viewer:data": "nothing" },
+	},
+	"the key of a live link": {
+		issue: async ({ ann, sensorId }) =>
+			(await createLink(ann, { lanes: [{ sensor_id: sensorId, attribute_id: "heartrate" }] })).key,
+		accepted: { "channel live": "nothing" },
 	},
 	"an access token": {
 		issue: async ({ ann }) => (await ann.ok("POST", "/api/me/tokens", { name: "script" })).token,

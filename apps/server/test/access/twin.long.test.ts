@@ -79,3 +79,22 @@ it("reveals only the number of samples of a pause that the device has buffered",
 		await run.send(20);
 	});
 });
+
+it("gives the holder of a live link nothing that is computed from a pause", async () => {
+	const text = await expectTwins(async (run) => {
+		await run.share();
+		await run.watch(run.bob);
+		await run.send(11);
+		const key = await run.createLink();
+		await run.openLink(key);
+		await run.send(3);
+		await run.pause(true);
+		await run.send(25, HIDDEN);
+		await run.pause(false);
+		await run.send(12);
+		await run.openLink(key);
+	});
+	for (const track of [0, 3, 4, 5])
+		expect(text).toMatch(new RegExp(`^link 0 samples ,.*"${track}":\\{.*?"v":\\[-?\\d`, "m"));
+	expect(text).toMatch(/^link 1 track 6,.*"v":\[\d/m);
+});

@@ -2,6 +2,7 @@ import { reader } from "../text/reader.ts";
 import { accessToken, tokenHeaders } from "./access-token.ts";
 import { withAdminAccess } from "./admin-access.ts";
 import { ApiError } from "./api-error.ts";
+import { isLiveLinkPage, linkRequests } from "./live-link-page.ts";
 
 /** The subset of `fetch` that the client uses. Tests inject their own. */
 export type Fetch = (input: string, init?: RequestInit) => Promise<Response>;
@@ -70,4 +71,6 @@ export class RestClient {
 }
 
 /** The app's default client, which uses the same origin and the browser's `fetch`. */
-export const rest = new RestClient(undefined, accessToken);
+export const rest = isLiveLinkPage
+	? new RestClient((path) => linkRequests.respond(path))
+	: new RestClient(undefined, accessToken);

@@ -68,6 +68,12 @@ class Directory {
 		this.#apply();
 	}
 
+	/** Replaces all sensors, in a tab that has no viewer channel. */
+	replace(sensors: readonly SensorSummary[]): void {
+		this.#pending = [{ full: true, sensors: [...sensors], removed: [] }];
+		this.#apply();
+	}
+
 	#receive(update: DirectoryUpdate): void {
 		if (update.full === true) this.#pending.length = 0;
 		this.#pending.push(update);

@@ -1,6 +1,7 @@
 import { SensoctoSocket, type SocketState, ViewerSession } from "@sensocto/client";
 import { accessToken } from "../api/access-token.ts";
 import { ApiError } from "../api/api-error.ts";
+import { isLiveLinkPage } from "../api/live-link-page.ts";
 import { localTime, playgroundClock } from "./clock/local-time.ts";
 import { ServerClock } from "./clock/server-clock.ts";
 import { PlaygroundSocket } from "./playground/playground-socket.ts";
@@ -28,7 +29,7 @@ class Session {
 	});
 
 	constructor() {
-		const token = accessToken();
+		const token = isLiveLinkPage ? null : accessToken();
 		this.socket = new SensoctoSocket(location.origin, {
 			...(token !== null && { params: { token } }),
 			...(playgroundClock && { WebSocket: PlaygroundSocket }),
@@ -70,6 +71,11 @@ class Session {
 		return this.#serverClock.isKnown;
 	}
 
+	/** Takes a server time that has just arrived on another channel. */
+	observeTime(serverMs: number): void {
+		this.#serverClock.observe(serverMs);
+	}
+
 	/** Keeps {@link serverNow} from jumping when the connection returns, until the returned function is called. */
 	holdClock(): () => void {
 		return this.#serverClock.hold();
@@ -87,6 +93,13 @@ class Session {
 
 	/** Connects and joins. Returns a function that disconnects. */
 	start(): () => void {
+		const disconnect = this.connect();
+		this.#open();
+		return disconnect;
+	}
+
+	/** Connects without joining the viewer channel. Returns a function that disconnects. */
+	connect(): () => void {
 		const wakeUp = (): void => {
 			if (document.visibilityState === "visible") this.#check();
 		};
@@ -103,7 +116,6 @@ class Session {
 			this.viewer.onBatch((batch) => this.#stamp(batch.seq, batch.serverTime)),
 		];
 		this.socket.connect();
-		this.#open();
 		return () => {
 			for (const stop of stops) stop();
 			void this.socket.close();

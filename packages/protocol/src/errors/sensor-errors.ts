@@ -81,6 +81,28 @@ export const SENSOR_ERRORS = defineErrors({
 		received: "The limit is {limit}.",
 		advice: "Delete a view that you no longer need, then try again.",
 	},
+	link_not_found: {
+		status: 404,
+		expected: "The view has no live link with this id.",
+		received: "The id was {id}.",
+		advice: "GET /api/live-links lists them.",
+	},
+	too_many_links: {
+		status: 409,
+		expected: "You have too many live links.",
+		received: "The limit is {limit}.",
+		advice: "Revoke a link that you no longer need, then try again.",
+	},
+	link_shows_more: {
+		status: 409,
+		expected: "The view has a live link, which would show more after this change.",
+		advice: "Revoke the link, or confirm with `show_more=true`.",
+	},
+	invalid_live_link: {
+		status: 410,
+		expected: "This live link has expired, was revoked or is incomplete.",
+		advice: "Ask its sender for a new link.",
+	},
 	mapping_not_found: {
 		status: 404,
 		expected: "You have no mapping with this id.",

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { type AttributeSummary, NUMERIC } from "@sensocto/protocol";
+import { type AttributeSummary, NUMERIC, RECORDING_CONNECTORS } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { may } from "../../policy/may.ts";
 import { presentOffsets } from "../reading/clock/present-offsets.ts";
@@ -15,9 +15,6 @@ import {
 	type SavedFormula,
 	type SavedInput,
 } from "./saved-formula.ts";
-
-/** Viewers open a sensor with one of these connectors as a recording, at its samples instead of the present. */
-const RECORDING_CONNECTORS = ["import", "practice"];
 
 /** Time by which results can lag, because they wait for the batches of their inputs, in ms. */
 const MAX_DELAY_MS = 1_000;

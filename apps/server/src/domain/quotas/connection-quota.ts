@@ -3,10 +3,13 @@ import { type Identity, personOf } from "../../policy/identity.ts";
 import type { Quotas } from "./quotas.ts";
 
 /** Largest shares of a listener's capacity. They leave room for others if the open file limit is low. */
-const SHARES = { person: 0.25, guests: 0.5, anonymous: 0.25 };
+const SHARES = { person: 0.25, guests: 0.5, anonymous: 0.25, links: 0.25 };
 
 /** Key under which all guests are counted together. */
 const GUESTS = "guests";
+
+/** Key under which the viewers of all live links are counted together, and not for the links' creators. */
+const LINKS = "links";
 
 /** One connection's place in the quota. */
 export interface ConnectionSlot {
@@ -79,8 +82,12 @@ export class ConnectionQuota {
 	/** Returns the counters of a caller, or the rejection if one is full. */
 	#keysOf(who: Identity, capacity: number): readonly string[] | SensoctoError {
 		const [limits, person] = [this.#quotas.limitsOf(who), personOf(who)];
-		if (limits === null || person === null) return [];
 		const isFull = (key: string, limit: number): boolean => (this.#counts.get(key) ?? 0) >= limit;
+		if (who.kind === "view" && who.linkId !== undefined) {
+			const ofLinks = Math.ceil(SHARES.links * capacity);
+			return isFull(LINKS, ofLinks) ? new SensoctoError("too_many_connections", { limit: ofLinks }) : [LINKS];
+		}
+		if (limits === null || person === null) return [];
 		const limit = Math.min(limits.connections, Math.ceil(SHARES.person * capacity));
 		if (isFull(person.id, limit)) return new SensoctoError("connection_quota_exceeded", { limit });
 		if (person.role !== "guest") return [person.id];

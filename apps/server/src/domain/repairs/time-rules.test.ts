@@ -57,6 +57,7 @@ const SERVER_TIMES: Record<string, string> = {
 	two_factors: "locked_until",
 	users: "ban_expires",
 	verifications: "expires_at",
+	view_links: "expires_at formulas last_opened_at",
 	// A fixed range spans several sensors, so it stays when the samples of one are shifted.
 	views: "definition",
 };

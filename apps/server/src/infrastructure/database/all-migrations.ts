@@ -139,6 +139,7 @@ import { clockPeriodsMigration } from "./migrations/0830-clock-periods.ts";
 import { dewPointsMigration } from "./migrations/0860-dew-points.ts";
 import { splitDeletionsMigration } from "./migrations/0880-split-deletions.ts";
 import { viewsMigration } from "./migrations/0900-views.ts";
+import { liveLinksMigration } from "./migrations/0910-live-links.ts";
 import { controlsMigration } from "./migrations/0920-controls.ts";
 
 /** Migrations by name. */
@@ -294,5 +295,6 @@ export const MIGRATIONS: Migrations = {
 	"0860-dew-points": { ...dewPointsMigration, isCompatible: true },
 	"0880-split-deletions": { ...splitDeletionsMigration, isCompatible: true },
 	"0900-views": { ...viewsMigration, isCompatible: true },
+	"0910-live-links": { ...liveLinksMigration, isCompatible: true },
 	"0920-controls": { ...controlsMigration, isCompatible: true },
 };

@@ -104,6 +104,7 @@ export function accountRoutesPart({ clock, config, parts }: Base, server: Server
 				attendees,
 				ownership,
 				formulas: server.formulas,
+				links: server.liveLinks.links,
 				views: server.views,
 				plans: practice.plans,
 			});

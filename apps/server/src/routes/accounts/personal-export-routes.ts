@@ -12,6 +12,7 @@ import type { ViewsPart } from "../../domain/views/part.ts";
 import type { RouteConfig, TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { may } from "../../policy/may.ts";
+import type { LiveLinks } from "../../web/live-links/live-links.ts";
 import { workOf } from "../request-work.ts";
 
 interface PersonalExportContext {
@@ -22,6 +23,7 @@ interface PersonalExportContext {
 	readonly ownership: Pick<Ownership, "resource">;
 	readonly plans: Pick<PracticePlans, "exportOf" | "pastOf">;
 	readonly users: Pick<UserStore, "exportOf">;
+	readonly links: Pick<LiveLinks, "of">;
 	readonly views: Pick<ViewsPart, "list">;
 }
 
@@ -46,6 +48,7 @@ export function personalExportRoutes(app: TypedApp, context: PersonalExportConte
 			attended_sessions: await context.attendees.exportOf(account),
 			formulas: context.formulas.store.of(account).map((each) => context.formulas.view(identity, each)),
 			views: await context.views.list(identity, account),
+			live_links: await context.links.of(account),
 		};
 		const isShown = (id: string): boolean => may(identity, "see past", ownership.resource(id));
 		const recordings = data.recordings.map((each) => ({ ...each, sensors: each.sensors.filter(isShown) }));

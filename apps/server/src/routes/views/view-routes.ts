@@ -3,8 +3,10 @@ import { z } from "zod";
 import type { Me } from "../../accounts/me.ts";
 import type { ViewsPart } from "../../domain/views/part.ts";
 import type { RouteConfig, TypedApp } from "../../infrastructure/typed-app.ts";
+import type { LiveLinks } from "../../web/live-links/live-links.ts";
 
 interface ViewRoutesContext {
+	readonly links: Pick<LiveLinks, "replaceView">;
 	readonly me: Pick<Me, "account">;
 	readonly views: ViewsPart;
 }
@@ -14,10 +16,13 @@ const CHANGE = { ...READ, permission: "self:change" } satisfies RouteConfig;
 
 const tags = ["views"];
 const params = z.object({ id: z.uuid().describe("The view's id.") });
+const querystring = z.object({
+	show_more: z.stringbool().optional().describe("Confirms that the view's live links show more afterwards."),
+});
 const response = { 200: z.object({ view: savedViewSchema }) };
 
 /** Registers the routes for the caller's saved views. */
-export function viewRoutes(app: TypedApp, { me, views }: ViewRoutesContext): void {
+export function viewRoutes(app: TypedApp, { links, me, views }: ViewRoutesContext): void {
 	const { find, resolve, show, store } = views;
 
 	app.get(
@@ -53,11 +58,12 @@ export function viewRoutes(app: TypedApp, { me, views }: ViewRoutesContext): voi
 		"/api/views/:id",
 		{
 			config: CHANGE,
-			schema: { summary: "Replace a saved view", tags, params, body: newViewSchema, response },
+			schema: { summary: "Replace a saved view", tags, params, querystring, body: newViewSchema, response },
 		},
-		async ({ body, identity, params }) => {
-			const { id } = await find(identity, "change", params.id);
-			return { view: show(identity, await store.replace(id, resolve(identity, body))) };
+		async ({ body, identity, params, query }) => {
+			const before = await find(identity, "change", params.id);
+			const row = await links.replaceView(before, resolve(identity, body), query.show_more === true);
+			return { view: show(identity, row) };
 		},
 	);
 

@@ -45,7 +45,7 @@ const DELETED_WITH_ROW: Record<string, string> = {
 	sensor_attribute_chunks: "j",
 	sensor_attributes: "attribute_id attribute_type unit display_name derived_from",
 	sensors:
-		"external_id sensor_type mac_address reported_mac_address configuration source guest_id replay public_sharing",
+		"external_id sensor_type mac_address reported_mac_address configuration source guest_id replay public_sharing link_sharing",
 	session_results: "variant fingerprint source_hours",
 	sessions: "token ip_address user_agent impersonated_by",
 	threshold_arrivals: "arrivals",
@@ -57,6 +57,7 @@ const DELETED_WITH_ROW: Record<string, string> = {
 	user_preferences: "ui_state last_path",
 	users: "name former_names email image ban_reason time_zone guest_ids",
 	verifications: "id identifier",
+	view_links: "key_hash formulas",
 	views: "name",
 };
 

@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { createServer, type Server } from "node:net";
 import path from "node:path";
-import { LIMITS } from "@sensocto/protocol";
+import { LIMITS, LIVE_LINK_PATH } from "@sensocto/protocol";
 import type { Worker } from "@sensocto/supervision";
 import Fastify, { LogController } from "fastify";
 import { validatorCompiler } from "fastify-type-provider-zod";
@@ -18,7 +18,7 @@ import { checkJsonSize } from "./json-size.ts";
 import type { OpenRequests } from "./open-requests.ts";
 import { type HttpContext, registerRoutes } from "./register-routes.ts";
 import { checkDeclarations } from "./route-declarations.ts";
-import { addSecurityHeaders, serveWebFiles } from "./web-files.ts";
+import { addSecurityHeaders, allowFraming, serveWebFiles } from "./web-files.ts";
 
 /** Options of {@link HttpServer}. */
 export interface HttpServerOptions {
@@ -143,9 +143,11 @@ export class HttpServer implements Worker {
 			const isAsset = request.method === "GET" && request.url.startsWith("/assets/");
 			if (isAsset && (await this.#context.forwarder.forwardAsset(request, reply))) return reply;
 			if (!isPage(request)) return answerUnknownPath(request, reply);
+			const isLive = request.url.split("?")[0] === LIVE_LINK_PATH;
+			if (isLive) allowFraming(reply);
 			if (!built)
 				return reply.code(503).type("text/plain").send("The web UI is not built. Run `npm run build`.");
-			return reply.header("cache-control", "no-cache").sendFile("index.html");
+			return reply.header("cache-control", "no-cache").sendFile(isLive ? "live.html" : "index.html");
 		});
 	}
 }

@@ -1,6 +1,7 @@
 import path from "node:path";
 import helmet from "@fastify/helmet";
 import fastifyStatic from "@fastify/static";
+import type { FastifyReply } from "fastify";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 
 const CONTENT_SECURITY_POLICY = {
@@ -36,6 +37,15 @@ export async function addSecurityHeaders(
 		referrerPolicy: { policy: "strict-origin-when-cross-origin" },
 		strictTransportSecurity: false,
 	});
+}
+
+/** Lets any site frame a response. Only a page that has no control and uses no cookie may be sent like this. */
+export function allowFraming(reply: FastifyReply): void {
+	const policy = String(reply.getHeader("content-security-policy"));
+	// A wildcard would exclude a page that was opened from a file.
+	reply.header("content-security-policy", policy.replace(/frame-ancestors [^;]*;?/, ""));
+	reply.header("referrer-policy", "no-referrer");
+	reply.raw.removeHeader("x-frame-options");
 }
 
 /** Serves the files of the built web UI. */

@@ -115,7 +115,7 @@ const channel = (name: string, topicOf: (scene: Scene, credential: string) => st
 	name: `channel ${name}`,
 	async present(scene, holder, credential) {
 		const opened = await holder.socket();
-		const params = { code: credential, ticket: credential, token: credential };
+		const params = { code: credential, key: credential, ticket: credential, token: credential };
 		const reply = await push(opened, topicOf(scene, credential), "phx_join", params);
 		await opened.close();
 		return "ok" in reply ? [] : undefined;
@@ -128,6 +128,7 @@ export const entrances = (routes: readonly Route[]): Entrance[] => [
 	bearer,
 	socket,
 	...["room", "doc", "call"].map((name) => channel(name, ({ room }) => `${name}:${room.id}`)),
+	channel("live", () => "live:link"),
 	channel("viewer:data", (_scene, credential) => `viewer:data:${credential}`),
 ];
 

@@ -18,6 +18,7 @@ import {
 } from "./expected-access.ts";
 import { checkFormula } from "./formula-probes.ts";
 import { sendAfterGuessLimit } from "./guess-limit.ts";
+import { LinkProbe } from "./link-probes.ts";
 import { Listener } from "./listener.ts";
 import { LOCAL } from "./model.ts";
 import { type Choice, type Operation, operations, type Plan } from "./operations.ts";
@@ -35,6 +36,7 @@ export class Runner {
 	readonly #world: World;
 	/** Subscriptions that stay open across steps. */
 	readonly #listeners = new Map<string, { caller: Caller; isAdmin: boolean; listener: Listener }>();
+	#link: LinkProbe | undefined;
 	readonly log: string[] = [];
 
 	constructor(world: World) {
@@ -64,6 +66,7 @@ export class Runner {
 		model.settle();
 		await checkPhoneStates(world);
 		await this.#reopenListeners();
+		await this.#link?.follow();
 		await world.feed();
 		this.#allow();
 		await this.#forEachListener((listener, name) => this.#receives(listener, name));
@@ -71,6 +74,7 @@ export class Runner {
 		await world.rename();
 		this.#allow();
 		await this.#forEachListener(expectNoLeaks);
+		this.#link?.expectNoLeaks();
 		return true;
 	}
 
@@ -109,6 +113,8 @@ export class Runner {
 		world.pickNodes();
 		await world.raiseAlarms();
 		await world.flush();
+		// The creator's own lists would name a sensor that they have passed on.
+		if (await this.#link?.remove()) this.#link = undefined;
 		// These recordings stay, so that later checks show whether they end with their grants.
 		await attachPast(world, sensor);
 		this.#allow();
@@ -122,6 +128,7 @@ export class Runner {
 		await checkTickets(world);
 		await this.checkTicketHolder();
 		await this.#forEachListener(expectNoLeaks);
+		this.#link ??= await LinkProbe.create(world);
 	}
 
 	/** Checks what the tickets for room codes reach, and returns it. */
@@ -132,6 +139,7 @@ export class Runner {
 	async close(): Promise<void> {
 		await this.#forEachListener((listener) => listener.close());
 		this.#listeners.clear();
+		await this.#link?.disconnect();
 	}
 
 	async #checkPerson(name: string): Promise<void> {

@@ -6,6 +6,7 @@ import type { Route } from "../access-model/routes.ts";
 import { WITHIN } from "../access-model/world.ts";
 import type { Answer } from "../browser-session.ts";
 import { finishedPractice } from "../finished-practice.ts";
+import { createLink, LinkHolder } from "../link-holder.ts";
 import { MqttSubscriber, SampleStream } from "../live-clients.ts";
 import type { RawSocket } from "../raw-socket.ts";
 import { ALARM_LIMIT, ATTRIBUTES, Body } from "./body.ts";
@@ -75,6 +76,7 @@ export class TwinRun {
 	#second = 0;
 	readonly #buffer: [t0: number, columns: object][] = [];
 	#finished: FinishedSession | undefined;
+	readonly #holders: LinkHolder[] = [];
 
 	constructor(stepped: SteppedServer, twin: number, seed: number, routes: readonly Route[]) {
 		this.#stepped = stepped;
@@ -169,6 +171,26 @@ export class TwinRun {
 			...threshold,
 			sensor_id: formula.sensor_id,
 		});
+	}
+
+	/** Lets Zoe create a live link whose windows span a pause, and returns its key. */
+	async createLink(): Promise<string> {
+		const signal = (attribute_id: string) => ({ sensor_id: this.sensorId, attribute_id });
+		const body = { name: "Linked", expression: "mean(x, 20s)", inputs: { x: signal("temperature") } };
+		const { formula } = await this.request(this.zoe, "POST", "/api/formulas", body);
+		const lanes = [
+			...["temperature", "ecg_hrv", "respiration_rate"].map(signal),
+			{ ...signal("temperature"), filter: "mean(x, 30s)" },
+			{ ...signal("ecg"), filter: "highpass(x, 0.5)" },
+			{ sensor_id: formula.sensor_id, attribute_id: "value" },
+			{ sensor_id: formula.sensor_id, attribute_id: "value", filter: "highest(x, 30s)" },
+		];
+		return (await this.#stepped.during(createLink(this.zoe, { lanes }))).key;
+	}
+
+	/** Adds a link's holder to the readers. */
+	async openLink(key: string): Promise<void> {
+		this.#holders.push(await this.#stepped.during(LinkHolder.open(this.#stepped.server, key)));
 	}
 
 	/** Connects Zoe's device again, with further join parameters. */
@@ -358,6 +380,7 @@ export class TwinRun {
 
 	async close(): Promise<void> {
 		await this.#viewer?.close();
+		for (const holder of this.#holders) await holder.close();
 		await this.#closeLive();
 		await this.#publisher?.close();
 		for (const socket of this.#devices.values()) await socket.close();
@@ -403,6 +426,14 @@ export class TwinRun {
 	}
 
 	async #collectPushes(): Promise<void> {
+		for (const [index, { socket }] of this.#holders.entries()) {
+			await push(socket, "phoenix", "heartbeat");
+			for (const { event, payload } of socket.received.all.splice(0))
+				this.#add(
+					`link ${index} ${event} ${(payload as Answer["body"]).track ?? ""}`,
+					JSON.stringify(payload),
+				);
+		}
 		if (this.#viewer === undefined) return;
 		await push(this.#viewer, "phoenix", "heartbeat");
 		for (const { event, payload } of this.#viewer.received.all.splice(0))

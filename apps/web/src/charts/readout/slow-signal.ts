@@ -1,4 +1,9 @@
-import { type AttributeSummary, readSwitch, type SensorSummary } from "@sensocto/protocol";
+import {
+	type AttributeSummary,
+	MESSAGE_CONNECTORS,
+	readSwitch,
+	type SensorSummary,
+} from "@sensocto/protocol";
 import { catalogued } from "./primary-attribute.ts";
 
 /** From this interval on, a live window has too few samples for a line. Slightly below 10 s, to allow for jitter. */
@@ -6,9 +11,6 @@ const SLOW_MS = 8_000;
 
 /** The same for types that are normally fast. A heart rate that is throttled for a while is not a slow signal. */
 const VERY_SLOW_MS = 50_000;
-
-/** The connector names of devices that send single messages and do not name themselves. */
-export const MESSAGE_CONNECTORS = ["HTTP", "MQTT"];
 
 /** Whether a signal's values are the states of a switch or a door, such as `true`, `"ON"` or `"closed"`. */
 export function isSwitch(attribute: AttributeSummary): boolean {

@@ -1,6 +1,8 @@
 <script lang="ts">
 import Maximize from "@lucide/svelte/icons/maximize";
 import X from "@lucide/svelte/icons/x";
+import type { Snippet } from "svelte";
+import { isLiveLinkPage } from "../../api/live-link-page.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { poll } from "../../stores/poll.ts";
 import { isTabOutdated } from "../../stores/served-version.ts";
@@ -8,7 +10,7 @@ import { session } from "../../stores/session.svelte.ts";
 import { sharingNow } from "../../stores/sharing-now.svelte.ts";
 import { awakeScreen } from "../../ui/awake-screen.ts";
 
-const { title }: { title: string } = $props();
+const { title, children }: { title: string; children?: Snippet } = $props();
 
 /** During a rolling upgrade, the first check can still reach an old node. */
 const CHECK_EVERY_MS = 600_000;
@@ -44,6 +46,7 @@ $effect(() => {
 
 <header class="group hstack gap-1.5 px-4" data-whole-page>
 	<h1 class="flex-1 truncate">{title}</h1>
+	{@render children?.()}
 	<div
 		class="hstack gap-1.5 opacity-0 group-hover:opacity-100 focus-within:opacity-100 pointer-coarse:opacity-60"
 	>
@@ -58,15 +61,17 @@ $effect(() => {
 				<Maximize size={15} aria-hidden="true" />
 			</button>
 		{/if}
-		<button
-			type="button"
-			class="btn btn-sm phone:touch-square"
-			aria-label="Leave the wall display"
-			title="Leave the wall display"
-			onclick={leave}
-		>
-			<X size={15} aria-hidden="true" />
-		</button>
+		{#if !isLiveLinkPage}
+			<button
+				type="button"
+				class="btn btn-sm phone:touch-square"
+				aria-label="Leave the wall display"
+				title="Leave the wall display"
+				onclick={leave}
+			>
+				<X size={15} aria-hidden="true" />
+			</button>
+		{/if}
 	</div>
 </header>
 

@@ -13,6 +13,7 @@ import SettingsCard from "../../ui/settings-card.svelte";
 import OwnDevice from "./own-device.svelte";
 import { byDevice } from "./own-devices.ts";
 import OwnFormulas from "./own-formulas.svelte";
+import OwnLinks from "./own-links.svelte";
 
 const attempt = new Attempt();
 let data = $state.raw<MyData>();
@@ -58,6 +59,7 @@ function usageText({ limit, used }: MyData["usage"]["bytes"], unit = 1): string 
 			<SettingsCard title="Sensors"><p>You have no sensors on this server.</p></SettingsCard>
 		{/each}
 		{#if person.me?.is_guest === false}
+			<OwnLinks revision={data} />
 			<OwnFormulas />
 		{/if}
 		<SavedViewList />

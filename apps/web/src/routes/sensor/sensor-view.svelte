@@ -12,6 +12,7 @@ import Viewer from "../../features/viewer/viewer.svelte";
 import ViewerExport from "../../features/viewer/viewer-export.svelte";
 import { ViewerState } from "../../features/viewer/viewer-state.svelte.ts";
 import WallHeader from "../../features/viewer/wall-header.svelte";
+import { person } from "../../stores/account/me.svelte.ts";
 import { dwell } from "../../stores/attention/attention.ts";
 import { counted } from "../../text/counted.ts";
 import { duration } from "../../text/duration.ts";
@@ -28,6 +29,7 @@ import SensorSettings from "./edit/sensor-settings.svelte";
 import UnitChoices from "./edit/unit-choices.svelte";
 import FormulaNote from "./formula-note.svelte";
 import SensorLinks from "./links/sensor-links.svelte";
+import LiveLinkNote from "./live-link-note.svelte";
 import MissingSensor from "./missing-sensor.svelte";
 import OfflineNote from "./offline-note.svelte";
 import SensorFacts from "./sensor-facts.svelte";
@@ -129,6 +131,9 @@ $effect(() => (isEmpty ? dwell(id) : undefined));
 					<OfflineNote {sensor} {axis} />
 				{/if}
 				<SharedHistoryNote {permissions} />
+				{#if person.me?.is_guest === false && person.me.role !== "token" && person.maintains(sensor)}
+					<LiveLinkNote sensorId={id} />
+				{/if}
 				<DeviceNotes {sensor} />
 				{#if formulaId === undefined}
 					<UnitChoices {sensor} {permissions} />

@@ -1,8 +1,10 @@
 <script lang="ts">
 import Bookmark from "@lucide/svelte/icons/bookmark";
+import Radio from "@lucide/svelte/icons/radio";
 import { writeViewQuery } from "@sensocto/protocol";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import type { SavedView } from "../../api/view-api.ts";
+import ShareLive from "../../features/live-links/share-live.svelte";
 import PageHeader from "../../features/page-header/page-header.svelte";
 import { currentContent } from "../../features/viewer/saved/current-content.ts";
 import { followSavedRange, openSavedRange } from "../../features/viewer/saved/follow-saved-range.svelte.ts";
@@ -54,6 +56,12 @@ function saveChanges(): Promise<void> {
 	});
 }
 
+/** A live link needs a window, which the viewer has chosen if the view has none. */
+async function saveWindow(): Promise<void> {
+	if (saved.window_ms === null)
+		onsaved(await savedViews.replace(saved.id, { ...saved, window_ms: Math.round(viewer.axis.windowMs) }));
+}
+
 function discard(): void {
 	attempt.clear();
 	router.addEntry();
@@ -78,6 +86,16 @@ function discard(): void {
 			<ViewerExport {viewer} />
 		{/if}
 		<ViewActions {viewer} title={saved.name} bind:isAdding />
+		<DialogButton label="Share live" text="Share live" icon={Radio} testid="share-live">
+			{#snippet children(close)}
+				<ShareLive
+					view={{ ...saved, window_ms: saved.window_ms ?? Math.round(viewer.axis.windowMs) }}
+					hasUnsavedChanges={hasChanges}
+					prepare={saveWindow}
+					{close}
+				/>
+			{/snippet}
+		</DialogButton>
 		<DialogButton label="Manage view" text="Manage" icon={Bookmark} testid="manage-view">
 			{#snippet children(close)}
 				<ViewSettings {viewer} {saved} {onsaved} {close} />

@@ -1,4 +1,5 @@
 import { untrack } from "svelte";
+import { isLiveLinkPage } from "../../api/live-link-page.ts";
 import { isPlaygroundHref } from "../playground/playground-clock.ts";
 import { BackGuard } from "./back-guard.ts";
 import { matchRoute, type RouteMatch } from "./route-match.ts";
@@ -80,7 +81,8 @@ class Router {
 			else query.set(name, value);
 		}
 		const text = query.toString();
-		if (text === this.query.toString()) return;
+		// A new URL would lose a live link's key.
+		if (text === this.query.toString() || isLiveLinkPage) return;
 		history.replaceState(history.state, "", text === "" ? this.path : `${this.path}?${text}`);
 		this.#read();
 	}

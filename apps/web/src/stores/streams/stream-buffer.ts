@@ -70,6 +70,8 @@ export class StreamBuffer {
 	version = 0;
 	/** Increases when earlier data changes: late samples were inserted, or a longer seed replaced the buffer. */
 	epoch = 0;
+	/** Increase it when the stored samples have changed, so that plots read them again. */
+	historyVersion = 0;
 	#offsetMs = 0;
 	#setBackAtMs = Number.NEGATIVE_INFINITY;
 	#seededUntilMs = Number.NEGATIVE_INFINITY;

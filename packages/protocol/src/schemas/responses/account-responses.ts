@@ -1,6 +1,7 @@
 import { z } from "zod";
 import type { JsonValue } from "../../json.ts";
 import { formulaSchema } from "./formula-responses.ts";
+import { liveLinkSchema } from "./live-link-responses.ts";
 import { messageMappingSchema } from "./message-responses.ts";
 import { storedPlanSchema } from "./plan-responses.ts";
 import { timeSchema } from "./response.ts";
@@ -134,6 +135,7 @@ export const personExportSchema = z.object({
 		.describe("The ids of the meetings that the user has joined."),
 	formulas: z.array(formulaSchema).optional(),
 	views: z.array(savedViewSchema).optional(),
+	live_links: z.array(liveLinkSchema).optional(),
 	message_mappings: z.array(messageMappingSchema.omit({ scope: true })),
 	thresholds: z.array(
 		z.object({

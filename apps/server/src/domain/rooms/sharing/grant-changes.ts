@@ -1,6 +1,6 @@
+import type { LinkSharing } from "../../../policy/grants.ts";
 import { type Grant, isActive, openGrant, rangeOf, type Sharing, UNLIMITED } from "../../../policy/grants.ts";
 import type { Terms } from "../../../policy/sharing.ts";
-import type { LinkSharing } from "../../../policy/grants.ts";
 import type { OwnerChange } from "../../sensor-index/owner-rows.ts";
 import type { Moment } from "./moment.ts";
 
@@ -110,7 +110,8 @@ export function changeLinks(
 	const stops = publicGrants === "pause" || publicGrants === "withdraw";
 	return mapLinks(link ? { [link.id]: ALWAYS_PUBLIC, ...before } : before, (sharing, id) => {
 		const isResumed = link?.id === id && link.resumes;
-		const staysPaused = sharing.isPaused && !isResumed && visibility !== "public" && publicGrants !== "resume";
+		const staysPaused =
+			sharing.isPaused && !isResumed && visibility !== "public" && publicGrants !== "resume";
 		const isHidden = isPrivate && !isResumed && (sharing.isHidden || !wasPrivate);
 		return settle({ ...sharing, isPaused: stops || staysPaused, isHidden }, now, null);
 	});

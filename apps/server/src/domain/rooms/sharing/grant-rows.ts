@@ -1,5 +1,4 @@
 import { isDeepStrictEqual } from "node:util";
-import type { OwnGrants } from "../../sensor-index/ownership.ts";
 import { type Kysely, type Selectable, sql } from "kysely";
 import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import type { Outbox } from "../../../infrastructure/database/outbox.ts";
@@ -7,6 +6,7 @@ import type { Schema } from "../../../infrastructure/database/schema.ts";
 import { onlyUuids, UUID } from "../../../infrastructure/database/uuid-v7.ts";
 import type { Sharing } from "../../../policy/grants.ts";
 import { isGuestId } from "../../../policy/identity.ts";
+import type { OwnGrants } from "../../sensor-index/ownership.ts";
 import type { RoomEvent } from "../room.ts";
 import type { StoredPractice } from "./practice/practice-events.ts";
 

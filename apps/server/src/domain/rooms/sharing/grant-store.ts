@@ -5,7 +5,7 @@ import type { Schema } from "../../../infrastructure/database/schema.ts";
 import type { Retries } from "../../../infrastructure/retries.ts";
 import { type Grant, isActive, type Sharing } from "../../../policy/grants.ts";
 import type { OwnerChange } from "../../sensor-index/owner-rows.ts";
-import type { ChangeWithGrants, OwnGrants, Ownership } from "../../sensor-index/ownership.ts";
+import type { ChangeWithGrants, Ownership, OwnGrants } from "../../sensor-index/ownership.ts";
 import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
 import type { Room, RoomEvent } from "../room.ts";
 import type { RoomStore } from "../room-store.ts";
@@ -102,7 +102,11 @@ export class GrantStore {
 		const { clock, ownership } = this.#context;
 		const { linkSharing = {}, publicSharing, rooms } = ownership.resource(id);
 		const now = { serverMs: clock.now(), provenOffsetMs: deviceClock?.provenOffsetMs ?? null };
-		const all = [publicSharing, ...Object.values(linkSharing), ...Array.from(rooms, ([, sharing]) => sharing)];
+		const all = [
+			publicSharing,
+			...Object.values(linkSharing),
+			...Array.from(rooms, ([, sharing]) => sharing),
+		];
 		const isAffected = (each: Sharing): boolean =>
 			followClock(each, now) !== each || startsInFuture(each, now);
 		if (!all.some((sharing) => sharing !== undefined && isAffected(sharing))) return;
@@ -217,12 +221,7 @@ export class GrantStore {
 		now: Moment,
 	): Promise<Effect> {
 		const { load, own } = await this.#changeGrants(transaction, sensorId, change, now);
-		const apply = await this.#context.ownership.storeVisibility(
-			sensorId,
-			change,
-			own,
-			transaction.db,
-		);
+		const apply = await this.#context.ownership.storeVisibility(sensorId, change, own, transaction.db);
 		return { apply, load };
 	}
 

@@ -72,6 +72,7 @@ export class AttributeTrack {
 	#patternIntervals = PATTERN_INTERVALS;
 	#needsPattern: boolean;
 	#isJitterMeasured = false;
+	#historyVersion = 0;
 	/** The last result of `missingInputsAt`, which stays while the next one loads. */
 	#missingInputs: string[] = [];
 	/** The responses that are drawn, the preferred one first. */
@@ -242,6 +243,8 @@ export class AttributeTrack {
 		const isLive = !isRecording(this.#source.sensor);
 		// Devices deliver their backlog shortly after a restart of the server.
 		if (isLive && session.state !== "open") this.#history.expire(nowMs + RETRY_MS);
+		if (this.#historyVersion !== this.buffer.historyVersion) this.#history.expire(nowMs);
+		this.#historyVersion = this.buffer.historyVersion;
 		this.#followFilter();
 		const live = this.#live();
 		// A filter or a clock that was set back can start the live part at the present, before all earlier samples are stored.

@@ -1,7 +1,6 @@
-import type { SensorSummary } from "@sensocto/protocol";
+import { MESSAGE_CONNECTORS, type SensorSummary } from "@sensocto/protocol";
 import type { HistoryResponse } from "../../../api/history-api.ts";
 import { unconfirmedMs } from "../../../stores/clock/sensor-clock.ts";
-import { MESSAGE_CONNECTORS } from "../../readout/slow-signal.ts";
 import { isRecording } from "./is-recording.ts";
 import { firstAtOrAfter, type TrendGap } from "./trend-segment.ts";
 

@@ -1,7 +1,4 @@
-import type { SensorSummary } from "@sensocto/protocol";
-
-/** The connectors of imported files and of uploaded practice. */
-const RECORDING_CONNECTORS = ["import", "practice"];
+import { RECORDING_CONNECTORS, type SensorSummary } from "@sensocto/protocol";
 
 /** Whether a sensor's samples come from a file or an upload, so that no live samples are expected. */
 export function isRecording(sensor: SensorSummary): boolean {

@@ -1,10 +1,11 @@
 import { writeViewQuery } from "@sensocto/protocol";
+import { ApiError } from "../../../api/api-error.ts";
 import { deviceStorage } from "../../../api/browser-storage.ts";
 import { type NewView, type SavedView, viewApi, viewHref } from "../../../api/view-api.ts";
 import { person } from "../../../stores/account/me.svelte.ts";
 import { changes } from "../../../stores/changes.svelte.ts";
 import { word } from "../../../text/word.ts";
-import type { Question } from "../../../ui/action/ask.ts";
+import { ask, type Question } from "../../../ui/action/ask.ts";
 import { type ListedView, storageKey, viewKey, viewsIn } from "./browser-views.ts";
 
 const readStored = (personId: string): Record<string, unknown> =>
@@ -65,7 +66,17 @@ class SavedViews {
 
 	/** Replaces one of the account's views. */
 	async replace(id: string, view: NewView): Promise<SavedView> {
-		const saved = await viewApi.replace(id, view);
+		const saved = await viewApi.replace(id, view).catch(async (error: unknown) => {
+			if (ApiError.from(error).code !== "link_shows_more") throw error;
+			const question = {
+				title: `Show more of “${view.name}”?`,
+				loss: "This view has a live link. Everyone who has it will see the added signals and times.",
+				action: "Save and show",
+			};
+			if (await ask(question, undefined)) return viewApi.replace(id, view, true);
+			const message = "The view was not saved. To keep the changes private, save a copy.";
+			throw new Error(message);
+		});
 		changes.views.report(id);
 		await this.refresh();
 		return saved;

@@ -1,0 +1,27 @@
+import type { LinkLane, LiveLink } from "../../api/live-link-api.ts";
+import { attributeLabel } from "../../charts/readout/primary-attribute.ts";
+import { directory } from "../../stores/directory.svelte.ts";
+import { dateTimeText } from "../../text/date-text.ts";
+
+/** Returns a lane's title, or else the names of its sensors and signals. */
+export function laneName({ signals, title }: LinkLane): string {
+	const names = signals.map(({ attribute_id, sensor_id }) => {
+		const sensor = directory.get(sensor_id);
+		const attribute = sensor?.attributes.find((each) => each.attribute_id === attribute_id);
+		if (sensor?.formula_id) return sensor.sensor_name;
+		return `${sensor?.sensor_name ?? sensor_id}: ${attribute ? attributeLabel(attribute) : attribute_id}`;
+	});
+	return title ?? names.join(", ");
+}
+
+/** States when a link was last opened. */
+export function openedText({ last_opened_at }: LiveLink): string {
+	return last_opened_at === null ? "Not opened yet" : `Last opened ${dateTimeText(last_opened_at)}`;
+}
+
+/** Returns the HTML of a frame that shows a link. */
+export function frameHtml(url: string, name: string): string {
+	const frame = document.createElement("iframe");
+	Object.assign(frame, { src: url, title: name, width: "100%", height: "480" });
+	return frame.outerHTML;
+}
