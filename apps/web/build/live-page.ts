@@ -2,9 +2,14 @@ import path from "node:path";
 import { build, type Plugin, type PluginOption, type Rolldown } from "vite";
 
 /** The parts of the viewer that a wall display never renders. */
-const CONTROLS = /\/features\/viewer\/(.*\/)?(clock-offer|event-list|lane-handle|lane-menu|side-panel|time-bar)\.svelte$/;
+const CONTROLS =
+	/\/features\/viewer\/(.*\/)?(clock-offer|event-list|lane-handle|lane-menu|side-panel|time-bar)\.svelte$/;
 
-const omitControls: Plugin = { name: "omit-controls", enforce: "pre", load: { filter: { id: CONTROLS }, handler: () => "" } };
+const omitControls: Plugin = {
+	name: "omit-controls",
+	enforce: "pre",
+	load: { filter: { id: CONTROLS }, handler: () => "" },
+};
 
 /**
  * Returns a plugin that builds the page of live links, and adds its files to the build. As a page of the application, it would

@@ -5,5 +5,5 @@ export const isLiveLinkPage: boolean = globalThis.location?.pathname === LIVE_LI
 
 /** Takes the place of the server for the page's REST requests. The link's channel has sent all that they can read. */
 export const linkRequests: { respond(path: string): Promise<Response> } = {
-	respond: () => Promise.reject(new TypeError("The page of a live link sends no requests.")),
+	respond: () => Promise.reject(new TypeError("offline")),
 };

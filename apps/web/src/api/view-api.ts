@@ -20,7 +20,8 @@ export const viewApi = {
 		(await rest.request<Response>("/api/views", { method: "POST", body })).view,
 	/** @param showMore Confirms that the view's live links show more afterwards. */
 	replace: async (id: string, body: NewView, showMore = false) =>
-		(await rest.request<Response>(at(id) + (showMore ? "?show_more=true" : ""), { method: "PUT", body })).view,
+		(await rest.request<Response>(at(id) + (showMore ? "?show_more=true" : ""), { method: "PUT", body }))
+			.view,
 	remove: (id: string) => rest.request(at(id), { method: "DELETE" }),
 	ofRoom: async (roomId: string) => (await rest.request<{ view: RoomDashboard | null }>(inRoom(roomId))).view,
 	showInRoom: (roomId: string, view_id: string) =>
