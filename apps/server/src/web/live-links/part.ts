@@ -59,5 +59,3 @@ export function liveLinksPart({ clock, parts, retries }: Base, dependencies: Dep
 		{ links: new LiveLinks(context) },
 	);
 }
-
-export type LiveLinksPart = ReturnType<typeof liveLinksPart>;
