@@ -47,7 +47,7 @@ async function startDevice(port: number): Promise<() => void> {
 	const timer = setInterval(record, 4);
 	return () => {
 		clearInterval(timer);
-		socket.disconnect();
+		void socket.close();
 	};
 }
 
