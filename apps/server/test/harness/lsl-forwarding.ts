@@ -1,4 +1,4 @@
-// Runs a server, LSL outlets and the LSL example. `lsl-example.extended.test.ts` starts this program in network and process
+// Runs a server, LSL outlets and `sensocto-lsl`. `python-lsl.extended.test.ts` starts this program in network and process
 // namespaces of its own, because liblsl listens on all interfaces. Everything that it starts ends with it.
 import assert from "node:assert/strict";
 import { appendFileSync, writeFileSync, writeSync } from "node:fs";
@@ -6,6 +6,7 @@ import { networkInterfaces } from "node:os";
 import path from "node:path";
 import { launchProcess, SeededRng, waitUntil } from "@sensocto/testkit";
 import { TestServer } from "../launch-server.ts";
+import { installPythonPackage } from "./python-package.ts";
 
 assert.deepEqual(
 	Object.keys(networkInterfaces()),
@@ -17,14 +18,14 @@ assert.deepEqual(
 type Row = readonly [number, ...(number | string | null)[]];
 
 const [python, directory] = process.argv.slice(2) as [string, string];
-const EXAMPLE = path.join(import.meta.dirname, "../../../../examples/python/from_lsl.py");
+const site = await installPythonPackage(path.join(directory, "python"));
 const WAIT_MS = 60_000;
 /** Allowed error of a time, in ms. It covers LSL's clock measurement on a busy machine. */
 const CLOCK_ERROR_MS = 15;
 const START = Date.now() - 60_000;
 
 const commands = path.join(directory, "commands.jsonl");
-const env = { LSLAPICFG: path.join(directory, "lsl_api.cfg"), PYTHONDONTWRITEBYTECODE: "1" };
+const env = { LSLAPICFG: path.join(directory, "lsl_api.cfg"), PYTHONPATH: site, no_proxy: "127.0.0.1" };
 writeFileSync(commands, "");
 writeFileSync(
 	env.LSLAPICFG,
@@ -51,12 +52,10 @@ const outlets = await launchProcess(
 	],
 	{ env },
 );
-const example = await launchProcess(
-	python,
-	["-u", EXAMPLE, "--url", `ws://127.0.0.1:${server.port}`, "Amp", "Stimuli", "Triggers", "Cap"],
-	{ env },
-);
-process.on("exit", () => writeSync(1, example.output + outlets.output));
+const launch = (...args: string[]) =>
+	launchProcess(python, ["-u", path.join(site, "bin/sensocto-lsl"), "--url", server.url, ...args], { env });
+const forwarder = await launch("Amp", "Stimuli", "Triggers", "Cap");
+process.on("exit", () => writeSync(1, forwarder.output + outlets.output));
 
 /** Waits for an attribute's samples, compares them with a channel of `rows`, and returns their times. */
 async function expectStored(sensor: string, attribute: string, rows: readonly Row[], channel = 1) {
@@ -120,9 +119,29 @@ assert.deepEqual((await attributesOf(AMP)).slice(0, 3), [
 	["Chest_lead", "Chest lead", "ecg", "mV", 250],
 	["gravity", "gravity", "other_number", "g", 250],
 ]);
-await example.waitForOutput(/Stimuli-Markers-lab: skipped a text of 300000 characters/, WAIT_MS);
-await example.waitForOutput(/Private-EEG-lab: skipped, not selected/, WAIT_MS);
+await forwarder.waitForOutput(/Stimuli-Markers-lab: skipped a text: .* the limit is/, WAIT_MS);
+await forwarder.waitForOutput(/waiting: no stream is named .*'Triggers'/, WAIT_MS);
 assert.equal(await server.sensor("lsl-Private-EEG-lab"), undefined);
+
+// The list, a missing stream, and two streams on one sensor.
+const [list, absent, joined] = await Promise.all([
+	launch(),
+	launch("Ampp", "--wait", "2"),
+	launch("Belt", "Cues", "--sensor", "p01"),
+]);
+assert.equal((await list.exited).code, 0, list.output);
+assert.match(list.output, /^NAME +TYPE +CHANNELS +HZ +SOURCE +HOST\nAmp +EEG +3 +250 +lab .*\nPrivate /m);
+assert.equal((await absent.exited).code, 1);
+assert.match(absent.output, /sensocto-lsl: no stream is named 'Ampp' \(found: 'Amp', 'Private', 'Stimuli'\)/);
+const belt = [0, 100, 200].map((ms): Row => [START + ms, ms]);
+open("Cues", "Markers", 0, "string", [{}]);
+open("Belt", "Respiration", 10, "int32", [{ label: "chest" }]);
+push("Cues", markers);
+push("Belt", belt);
+await expectStored("p01", "Cues_Markers", markers);
+await expectStored("p01", "chest", belt);
+joined.kill("SIGTERM");
+assert.deepEqual(await joined.exited, { code: 0, signal: null }, joined.output);
 
 // While the server is down, one stream continues and ends, and others appear.
 await server.process.stop();
@@ -135,8 +154,8 @@ open("Cap", "EEG", 100, "float32", Array(260).fill({ label: "E" }));
 open("Stimuli", "Markers", 0, "string", [{}], "duplicate");
 push("Triggers", triggers);
 push("Cap", cap);
-await example.waitForOutput(/Stimuli-Markers-lab: skipped, a duplicate/, WAIT_MS);
-await example.waitForOutput(/Cap-EEG-lab: forwarding/, WAIT_MS);
+await forwarder.waitForOutput(/Stimuli-Markers-lab: skipped, a duplicate/, WAIT_MS);
+await forwarder.waitForOutput(/Cap-EEG-lab: forwarding/, WAIT_MS);
 command("close", { key: "Amp" });
 server = await TestServer.launch({ DATA_DIR: directory, PORT: String(server.port) });
 
@@ -150,10 +169,10 @@ await expectStored(AMP, "C4", restarted, 4);
 
 // The outlets' program crashes, and the user presses Ctrl+C.
 outlets.kill();
-await example.waitForOutput(/Triggers-Markers-lab: the stream ended/, WAIT_MS);
-example.kill("SIGINT");
-assert.deepEqual(await example.exited, { code: 0, signal: null });
-assert.match(example.output, /Amp-EEG-lab: 4500 values stored, 0 skipped/);
+await forwarder.waitForOutput(/Triggers-Markers-lab: the stream ended/, WAIT_MS);
+forwarder.kill("SIGINT");
+assert.deepEqual(await forwarder.exited, { code: 0, signal: null });
+assert.match(forwarder.output, /Amp-EEG-lab: 4500 values stored, 0 skipped/);
 await expectStored("lsl-Triggers-Markers-lab", "Markers", triggers);
 await expectStored("lsl-Cap-EEG-lab", "E", cap);
 await expectStored("lsl-Cap-EEG-lab-2", "E_260", cap, 260);

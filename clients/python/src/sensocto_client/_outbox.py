@@ -58,6 +58,15 @@ class Outbox:
         else:
             self.pending += 1
 
+    def extend(self, measurements: list[str]) -> None:
+        """Adds samples that are no events, like `add`."""
+        self.samples.extend(measurements)
+        excess = max(0, self.pending + len(measurements) - self.capacity)
+        for _ in range(excess):
+            self.samples.popleft()
+        self.dropped += excess
+        self.pending += len(measurements) - excess
+
     def hurry(self, prefix: str) -> None:
         """Turns the samples that start with `prefix` into events, so that a later event does not overtake them."""
         self.events.extend(sample for sample in self.samples if sample.startswith(prefix))

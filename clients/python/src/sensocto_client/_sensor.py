@@ -12,9 +12,9 @@ import socket as sockets
 import sys
 import threading
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from types import TracebackType
-from typing import Any, Literal, TypedDict, get_args
+from typing import TYPE_CHECKING, Any, Literal, TypedDict, get_args
 
 import websockets
 from websockets.exceptions import WebSocketException
@@ -24,6 +24,9 @@ from ._commands import Commands, Control, Handler
 from ._common import SensoctoError, Time, log, retry_delay, unix_ms
 from ._http import Server
 from ._outbox import BATCH_SAMPLES, Counts, Outbox
+
+if TYPE_CHECKING:
+    from numpy.typing import ArrayLike
 
 MAX_SAMPLE_BYTES = 256 * 1024
 JOIN_TIMEOUT_S = 30
@@ -38,6 +41,8 @@ class Attribute(TypedDict, total=False):
     """Optional metadata of a signal. The types are listed in docs/attribute-types.md."""
 
     attribute_type: str
+    suggested_type: str
+    """Like `attribute_type`, but it does not state the type's unit."""
     sampling_rate: float
     unit: str
     display_name: str
@@ -125,12 +130,7 @@ class Sensor:
             raise ValueError(f"a sample of {attribute} has {len(text)} bytes; the limit is {MAX_SAMPLE_BYTES}")
         with self._changed:
             outbox = self._outbox
-            while outbox.is_full and not self._is_closed and not self._failure and (wait_s := self._patience_s()) > 0:
-                self._changed.wait(wait_s)
-            self._check()
-            if outbox.is_full and time.monotonic() >= self._warned_at + WARNING_INTERVAL_S:
-                self._warned_at = time.monotonic()
-                log.warning("%s: the buffer is full, dropping the oldest samples", self._topic)
+            self._wait_for_room()
             is_report = self._commands.recorded(attribute, value)
             if is_report:
                 outbox.hurry(f'{{"attribute_id":{json.dumps(attribute)},')
@@ -138,6 +138,35 @@ class Sensor:
             outbox.add(text, is_urgent)
             if is_urgent or len(outbox.samples) in (1, BATCH_SAMPLES, math.ceil(outbox.capacity / 2)):
                 self._wake_sender()
+
+    def record_block(
+        self,
+        attributes: str | Sequence[str],
+        values: ArrayLike,
+        timestamps: ArrayLike | None = None,
+        *,
+        start: Time | None = None,
+        rate_hz: float | None = None,
+    ) -> None:
+        """Buffers an array of numbers with one row per time and one column per attribute. It needs NumPy.
+
+        Pass either each row's time as `timestamps`, or the first row's as `start`, with `rate_hz`.
+        Each value counts as one sample, and is treated like one from `record`.
+        """
+        from ._block import measurements
+
+        samples = measurements(attributes, values, timestamps, start, rate_hz)
+        with self._changed:
+            self._check()
+            outbox, done = self._outbox, 0
+            while done < len(samples):
+                self._wait_for_room()
+                part = samples[done:] if outbox.is_full else samples[done : done + outbox.capacity - outbox.pending]
+                done += len(part)
+                before = len(outbox.samples)
+                outbox.extend(part)
+                if not before or before < min(BATCH_SAMPLES, outbox.capacity / 2) <= len(outbox.samples):
+                    self._wake_sender()
 
     def on_command[H: Handler](self, attribute: str) -> Callable[[H], H]:
         """Returns a decorator that sets the handler for a control's commands. The handler runs on another thread.
@@ -219,6 +248,16 @@ class Sensor:
             self._check()
             if not self.is_connected:
                 raise TimeoutError(f"{self._topic} is not accepted: {self._cause()}")
+
+    def _wait_for_room(self) -> None:
+        """Returns when the buffer has room, or when its oldest samples must be dropped. The caller holds the lock."""
+        outbox = self._outbox
+        while outbox.is_full and not self._is_closed and not self._failure and (wait_s := self._patience_s()) > 0:
+            self._changed.wait(wait_s)
+        self._check()
+        if outbox.is_full and time.monotonic() >= self._warned_at + WARNING_INTERVAL_S:
+            self._warned_at = time.monotonic()
+            log.warning("%s: the buffer is full, dropping the oldest samples", self._topic)
 
     def _patience_s(self) -> float:
         """Returns how long `record` waits for room in the buffer before it decides again."""
