@@ -68,11 +68,15 @@ test.describe("without accounts", () => {
 		const [from, to] = [30_000, 10_000].map((ago) => new Date(Date.now() - ago).toISOString());
 		await platform.api("/api/recordings", "POST", { name: "Probe", sensors: [SENSOR], from, to });
 		await platform.api("/api/me/tokens", "POST", { name: "Probe" });
+		const lanes = [{ ...signal, show: "value" }];
+		const saved = { name: "Probe", window_ms: 60_000, lanes };
+		const { view } = await platform.api<{ view: { id: string } }>("/api/views", "POST", saved);
 
 		// The playground has no server.
 		const paths = [...ROUTES, ...ROOM_ROUTES, "/rooms/:id?view=signals", `/admin/resources/sensors/${SENSOR}`]
 			.filter((path) => path !== "/playground")
 			.map((path) => path.replace(":id", course.room.id));
+		paths.push(`/views/${view.id}?window=300000`);
 		const routes = await expectGuarded(page, platform, paths);
 		// A sweep that stops finding the controls must not pass.
 		expect(routes.length).toBeGreaterThan(35);
@@ -84,6 +88,7 @@ test.describe("without accounts", () => {
 				"DELETE /api/formulas/{id}",
 				"POST /api/sensors/{id}/samples/shift",
 				"PATCH /api/rooms/{id}",
+				"PUT /api/views/{id}",
 			]),
 		);
 	});
