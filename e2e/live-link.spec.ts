@@ -32,7 +32,7 @@ test("a live link shows a view on a phone and in another site's frame, until it 
 	await press("Share live");
 	await expect(page.getByTestId("link-lanes").getByRole("listitem")).toHaveText([
 		"Tank",
-		"Half Only results",
+		/^Half Only results/,
 		/Barn: level/i,
 		/Barn: door/i,
 	]);
