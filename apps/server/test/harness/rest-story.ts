@@ -115,6 +115,14 @@ async function sensorStory(ask: Ask, ann: { token: string }): Promise<void> {
 	await ask("POST", "/api/sensors/strap/data", {
 		body: { rr: Array.from({ length: 200 }, (_, n) => 900 + (n % 7)) },
 	});
+	const level = "/api/sensors/valve/attributes/level";
+	await ask("POST", "/api/sensors/valve/data", { body: { level: 1 } });
+	await ask("PUT", `${level}/control`, { body: { kind: "number", min: 0, max: 9 } });
+	await ask("GET", `${level}/control`);
+	const { command } = await ask("POST", `${level}/commands`, { body: { value: 2 } });
+	await ask("POST", "/api/sensors/valve/data", { body: { level: 1 } });
+	await ask("DELETE", `${level}/control`);
+	await ask("GET", `${level}/commands/${command.id}`);
 	const corrections = "/api/sensors/strap/attributes/rr/corrections";
 	const { correction } = await ask("POST", corrections, { body: { kind: "exclude", from: Date.now() } });
 	await ask("GET", corrections);
