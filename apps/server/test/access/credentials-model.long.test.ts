@@ -112,7 +112,8 @@ const KINDS: Record<string, Kind> = {
 	"the key of a live link": {
 		issue: async ({ ann, sensorId }) =>
 			(await createLink(ann, { lanes: [{ sensor_id: sensorId, attribute_id: "heartrate" }] })).key,
-		accepted: { "channel live": "nothing" },
+		// The guest route ignores the key, like the short code.
+		accepted: { "channel live": "nothing", "POST /api/auth/guest": "nothing" },
 	},
 	"an access token": {
 		issue: async ({ ann }) => (await ann.ok("POST", "/api/me/tokens", { name: "script" })).token,

@@ -80,7 +80,7 @@ it("reveals only the number of samples of a pause that the device has buffered",
 	});
 });
 
-it("gives the holder of a live link nothing that is computed from a pause", async () => {
+it("gives the holder of a live link nothing that is computed from a pause, or from a later owner's samples", async () => {
 	const text = await expectTwins(async (run) => {
 		await run.share();
 		await run.watch(run.bob);
@@ -92,9 +92,13 @@ it("gives the holder of a live link nothing that is computed from a pause", asyn
 		await run.send(25, HIDDEN);
 		await run.pause(false);
 		await run.send(12);
+		await run.giveSpareAway();
+		await run.send(7);
 		await run.openLink(key);
 	});
 	for (const track of [0, 3, 4, 5])
 		expect(text).toMatch(new RegExp(`^link 0 samples ,.*"${track}":\\{.*?"v":\\[-?\\d`, "m"));
-	expect(text).toMatch(/^link 1 track 6,.*"v":\[\d/m);
+	expect(text).toMatch(/^link 1 track 6,.*"v":\[[^\]]*\d/m);
+	expect(text).toMatch(/^link 0 track 7,.*"v":\[1\]/m);
+	expect(text).not.toContain("link 1 track 7");
 });

@@ -97,6 +97,10 @@ export class TwinRun {
 		return `/api/sensors/${this.sensorId}`;
 	}
 
+	get #spareId(): string {
+		return `${this.sensorId}c`;
+	}
+
 	get sharingPath(): string {
 		return `${this.sensorPath}/rooms/${this.room.id}`;
 	}
@@ -178,14 +182,25 @@ export class TwinRun {
 		const signal = (attribute_id: string) => ({ sensor_id: this.sensorId, attribute_id });
 		const body = { name: "Linked", expression: "mean(x, 20s)", inputs: { x: signal("temperature") } };
 		const { formula } = await this.request(this.zoe, "POST", "/api/formulas", body);
+		const spare = { sensor_id: this.#spareId, attribute_id: "level" };
+		await this.#stepped.during(this.zoe.feed(this.#spareId, { level: 1 }));
 		const lanes = [
 			...["temperature", "ecg_hrv", "respiration_rate"].map(signal),
 			{ ...signal("temperature"), filter: "mean(x, 30s)" },
 			{ ...signal("ecg"), filter: "highpass(x, 0.5)" },
 			{ sensor_id: formula.sensor_id, attribute_id: "value" },
-			{ sensor_id: formula.sensor_id, attribute_id: "value", filter: "highest(x, 30s)" },
+			{ sensor_id: formula.sensor_id, attribute_id: "value", filter: "highest(x, 6s)" },
+			spare,
+			{ ...spare, filter: "highest(x, 30s)" },
 		];
 		return (await this.#stepped.during(createLink(this.zoe, { lanes }))).key;
+	}
+
+	/** Lets Zoe give a sensor of her link to Ann, whose sample differs between the twins. */
+	async giveSpareAway(): Promise<void> {
+		await this.request(this.zoe, "PUT", `/api/sensors/${this.#spareId}/offer`, { email: this.ann.email });
+		await this.request(this.ann, "POST", `/api/me/offers/${this.#spareId}`, { take: true });
+		await this.#stepped.during(this.ann.feed(this.#spareId, { level: 2 + this.#twin }));
 	}
 
 	/** Adds a link's holder to the readers. */
