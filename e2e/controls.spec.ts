@@ -82,10 +82,11 @@ test("controls show the reported state, and what has become of a command", async
 	await page.getByRole("button", { name: "Mist", exact: true }).click();
 	await expect.poll(() => received.slice(-3)).toEqual([23, "<b>Half</b>", true]);
 
-	await laneOf(page, "fan").getByTestId("events").press("Home");
+	await page.getByRole("button", { name: "Freeze" }).click();
 	await expect(fan).toBeDisabled();
 	await expect(vent).toBeDisabled();
-	await page.keyboard.press("Escape");
+	await page.getByRole("button", { name: "Live", exact: true }).click();
+	await expect(fan).toBeEnabled();
 	await expectUsable(page, page.getByRole("navigation", { name: "Main" }));
 });
 

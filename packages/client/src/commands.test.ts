@@ -62,6 +62,20 @@ describe("a stream's commands", () => {
 		]);
 	});
 
+	it("leave a block of a control's samples in one batch", async () => {
+		const { clock, push, sent, stream } = await desk({ lamp: () => {} });
+		const config = backpressureConfig({
+			level: "none",
+			load: "normal",
+			memoryProtection: false,
+			timestamp: 0,
+		});
+		push("backpressure_config", { ...config, attributes: { lamp: { max_age_ms: 0, keep: "all" } } });
+		for (const time of [1, 2, 3]) stream.record("lamp", true, time);
+		await clock.advance(0);
+		expect(sent("measurements_batch")).toMatchObject([{ measurements: { length: 3 } }]);
+	});
+
 	it("are refused if the handler throws or rejects, also when they are repeated", async () => {
 		let calls = 0;
 		const { clock, command, sent } = await desk({

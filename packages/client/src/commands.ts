@@ -60,13 +60,18 @@ export class Commands {
 		return this.#clock.now() - command.receivedAtMs < REPORT_MS;
 	}
 
+	/** Returns whether an attribute has a handler. */
+	handles(attributeId: string): boolean {
+		return this.#handlerOf(attributeId) !== undefined;
+	}
+
 	#handlerOf(attributeId: string): CommandHandler | undefined {
 		return this.#handlers.get(attributeId) ?? this.#handlers.get("*");
 	}
 
 	#received(payload: unknown): void {
 		const { attribute_id: attributeId, id, value } = isRecord(payload) ? payload : {};
-		if (typeof id !== "string" || typeof attributeId !== "string" || !this.#handlerOf(attributeId)) return;
+		if (typeof id !== "string" || typeof attributeId !== "string" || !this.handles(attributeId)) return;
 		const slot = this.#slots.get(attributeId);
 		if (slot?.latest.id === id) {
 			if (slot.latest.refusal !== undefined) return this.#sendRefusal(slot.latest);

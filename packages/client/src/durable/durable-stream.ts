@@ -198,9 +198,11 @@ export class DurableStream {
 		const isReport = this.#commands.recorded(measurement.attribute_id, payload);
 		this.#queue.add(measurement, isReport);
 		if (this.#phase === "closed") return;
-		this.#pacing.recorded(attributeId, this.#pacing.isEvent(attributeId, event));
-		// A block of samples then travels as one batch, and the later calls find nothing to send.
-		if (isReport) queueMicrotask(() => this.flush());
+		const isEvent = this.#pacing.isEvent(attributeId, event);
+		// A board records a control's samples in blocks. A batch for each would fill the window, and delay the next report.
+		const isState = isReport || (isEvent && event === undefined && this.#commands.handles(attributeId));
+		this.#pacing.recorded(attributeId, isEvent && !isState);
+		if (isState) queueMicrotask(() => this.flush());
 	}
 
 	/** Sends the samples recorded so far without waiting for the batch window. */

@@ -26,8 +26,11 @@ export function reportedState(
 ): CommandValue | undefined {
 	const [sample] = [sampleOf(signal, reader, isPresent)].flat();
 	if (sample === undefined || sample === null || Number.isNaN(sample)) return undefined;
-	if (control.kind === "switch") return isSwitchedOn(sample);
 	if (control.kind === "number") return readNumber(sample);
-	if (control.kind === "choice") return control.choices.find((choice) => choice === String(sample));
+	// A signal named `led` has a type whose first component is the index of a state.
+	const state = (typeof sample === "number" ? signal.type.fields[0]?.states?.[sample] : undefined) ?? sample;
+	if (control.kind === "switch") return isSwitchedOn(state);
+	if (control.kind === "choice")
+		return control.choices.find((choice) => choice === String(state) || Number(choice) === state);
 	return undefined;
 }

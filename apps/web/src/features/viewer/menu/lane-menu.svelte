@@ -52,7 +52,7 @@ const mayBeControl = $derived(
 		!isRecording(sensor) &&
 		attribute.provenance !== "derived" &&
 		!type.waveform &&
-		type.fields.length <= 1,
+		(type.fields.length <= 1 || attribute.control !== undefined),
 );
 const reader = $derived(viewer.readers.get(signal.key));
 const shown = () => viewer.timeline.rangeOf(sensorId, viewer.axis.span());
