@@ -52,8 +52,7 @@ test.describe("without accounts", () => {
 		platform,
 	}) => {
 		test.setTimeout(600_000);
-		const temperature = { attribute_type: "temperature", sampling_rate: 1, unit: "°C" };
-		const attributes = { temperature, lamp: { control: { kind: "switch" } } } as const;
+		const attributes = { temperature: { attribute_type: "temperature", sampling_rate: 1, unit: "°C" } };
 		(await device({ id: SENSOR, attributes })).play("temperature", (index) => index, Date.now() - 60_000);
 		const course = await Course.create(platform);
 		await (await course.join(browser, "Bo")).page.close();
@@ -83,7 +82,6 @@ test.describe("without accounts", () => {
 		expect(routes).toEqual(
 			expect.arrayContaining([
 				"POST /api/me/thresholds",
-				"POST /api/sensors/{id}/attributes/{attribute}/commands",
 				"PUT /api/sensors/{id}/attributes/{attribute}/control",
 				"DELETE /api/formulas/{id}",
 				"POST /api/sensors/{id}/samples/shift",

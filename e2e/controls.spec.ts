@@ -51,6 +51,11 @@ test("controls show the reported state, and what has become of a command", async
 	await expect(vent).toHaveAttribute("aria-valuetext", "20 %");
 	expect(sent).toEqual([]);
 
+	await page.route("**/fan/commands", (route) => route.abort(), { times: 1 });
+	await fan.press("Space");
+	await expect(laneOf(page, "fan").getByRole("alert")).toContainText("The server is not responding.");
+	await expect(statusOf(page, "fan")).toBeEmpty();
+
 	const decision = Promise.withResolvers<void>();
 	stream.onCommand("fan", async () => {
 		await decision.promise;
