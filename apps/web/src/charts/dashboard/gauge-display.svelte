@@ -23,12 +23,16 @@ function arc(from: number, to: number, radius = RADIUS): string {
 	return `M${point(from, radius)}A${radius} ${radius} 0 ${Number(isLarge)} 1 ${point(to, radius)}h0`;
 }
 
+/** Longer limits do not fit between the unit and the arc. */
+const MAX_INSIDE = 4;
+
+const limits = $derived(scale.map((limit) => significantText(limit)));
 const filled = $derived(filledPart(reading, scale));
 const lines = $derived(alarms.filter(({ value }) => value >= scale[0] && value <= scale[1]));
 </script>
 
 <DisplayBox testid="gauge" height={1.25}>
-	<div class="dial">
+	<div class="dial" class:long={limits.some(({ length }) => length > MAX_INSIDE)}>
 		<svg viewBox="0 0 200 122" aria-hidden="true">
 			<path class="track" d={arc(0, 1)} />
 			{#if filled}
@@ -42,8 +46,8 @@ const lines = $derived(alarms.filter(({ value }) => value >= scale[0] && value <
 		</svg>
 		<div class="number"><ReadingNumber {reading} {alarms} hasUnitBelow /></div>
 		<p class="limits" aria-hidden="true">
-			<span>{significantText(scale[0])}</span>
-			<span>{significantText(scale[1])}</span>
+			<span>{limits[0]}</span>
+			<span>{limits[1]}</span>
 		</p>
 	</div>
 	<div class="mb-auto text-center"><ReadingStatus {reading} {alarms} /></div>
@@ -52,13 +56,15 @@ const lines = $derived(alarms.filter(({ value }) => value >= scale[0] && value <
 
 <style>
 .dial {
-	--width: min(100cqw, (100cqh - 1.4em) * 200 / 122);
+	--below: 0px;
+	--width: min(100cqw, (100cqh - 1.4em - var(--below)) * 200 / 122);
 	--number-height: calc(0.23 * var(--width));
 	--number-width: calc(0.58 * var(--width));
 	position: relative;
 	margin: auto auto 0;
 	text-align: center;
 	width: var(--width);
+	padding-bottom: var(--below);
 }
 
 path {
@@ -78,7 +84,7 @@ path {
 
 .number {
 	position: absolute;
-	inset: 33% 17% auto;
+	inset: calc(0.2 * var(--width)) 17% auto;
 }
 
 .limits {
@@ -88,5 +94,19 @@ path {
 	justify-content: space-between;
 	color: var(--text-2);
 	font-size: 0.85em;
+}
+
+.long {
+	--below: 1.1em;
+}
+
+.long .limits {
+	inset-inline: 0;
+	gap: 1em;
+}
+
+.limits span {
+	overflow: hidden;
+	text-overflow: ellipsis;
 }
 </style>

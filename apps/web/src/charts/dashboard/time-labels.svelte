@@ -9,28 +9,30 @@ interface Props {
 	widthPx: number;
 	/** The free space to the right of the axis. */
 	marginPx?: number;
+	cursor?: TimeTick | undefined;
 }
 
 /** The labels of a time axis. Its parent is positioned, and spans the axis. */
-const { ticks, fromMs, toMs, widthPx, marginPx = 0 }: Props = $props();
+const { ticks, fromMs, toMs, widthPx, marginPx = 0, cursor }: Props = $props();
 
 /** A label that is closer to the right edge would be cut off. */
 const EDGE_PX = 24;
 
-const shares = $derived(ticks.map(({ atMs, text }) => ({ text, share: (atMs - fromMs) / (toMs - fromMs) })));
+const xOf = (atMs: number): number => Math.round((widthPx * (atMs - fromMs)) / (toMs - fromMs));
 </script>
 
-{#each shares.filter(({ share }) => (1 - share) * widthPx + marginPx > EDGE_PX) as {
-	share,
-	text,
-}, index (index)}
-	<span
-		class="tick"
-		style:translate="calc({Math.round(share * widthPx)}px * var(--scale, 1) - 50%)"
-		aria-hidden="true"
-		>{text}</span
-	>
+{#each ticks.filter(({ atMs }) => widthPx - xOf(atMs) + marginPx > EDGE_PX) as { atMs, text }, index (index)}
+	<span class="tick" style:--x="{xOf(atMs)}px" aria-hidden="true">{text}</span>
 {/each}
+{#if cursor}
+	<span
+		class="tick cursor"
+		style:--x="{xOf(cursor.atMs)}px"
+		style:--width="{widthPx}px"
+		data-testid="cursor-time"
+		>{cursor.text}</span
+	>
+{/if}
 
 <style>
 .tick {
@@ -39,5 +41,15 @@ const shares = $derived(ticks.map(({ atMs, text }) => ({ text, share: (atMs - fr
 	color: var(--text-2);
 	font-size: calc(12px * var(--scale, 1));
 	white-space: nowrap;
+	translate: calc(var(--x) * var(--scale, 1) - 50%);
+}
+
+.cursor {
+	padding-inline: 8px;
+	border-radius: 5px;
+	background: var(--text-0);
+	color: var(--surface-0);
+	font-weight: 600;
+	translate: clamp(-40px, var(--x) * var(--scale, 1) - 50%, var(--width) * var(--scale, 1) - 100%);
 }
 </style>

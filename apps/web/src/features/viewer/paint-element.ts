@@ -1,5 +1,5 @@
-/** Elements that a picture omits: controls, and text for screen readers. */
-const OMITTED = "dialog,.hint,article>button";
+/** Elements that a picture omits: icon buttons, and text for screen readers. */
+const OMITTED = "dialog,.hint,button[aria-label]";
 
 /**
  * Draws an element as it is laid out, in viewport coordinates: its boxes, canvases, SVG paths and text.

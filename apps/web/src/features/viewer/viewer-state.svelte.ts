@@ -95,6 +95,12 @@ export class ViewerState {
 		timeTicks(this.axis.window, this.axis.widthPx, this.timeline.originMs),
 	);
 
+	/** The label of the cursor on a time axis. */
+	readonly cursorTick: TimeTick | undefined = $derived.by(() => {
+		const atMs = this.axis.cursorMs;
+		return atMs === undefined ? undefined : { atMs, text: this.timeline.text(atMs) };
+	});
+
 	/** Reading a token forces a style calculation, so each is read once per theme. */
 	readonly palette: Palette = $derived.by(() => {
 		theme.resolved;

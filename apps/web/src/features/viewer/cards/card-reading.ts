@@ -34,19 +34,21 @@ export function timeNote({ axis, timeline }: ViewerState): string | undefined {
 
 /** Returns the reading of a component. `inView` are its values in the window, which decide on the decimals. */
 export function readingOf(viewer: ViewerState, part: SignalPart, inView: Values): Reading {
-	const last = viewer.readers.get(part.signal.key)?.lastKnown;
+	const reader = viewer.readers.get(part.signal.key);
+	const last = reader?.lastKnown;
 	const value = toShown(part.group.shown, last?.values[part.component] ?? Number.NaN);
 	const needed = decimalsOf([...inView, value]);
 	const usual = usualDecimals(part);
 	// A type's decimals suit its usual size. They would show 0.004 V as 0.0.
 	const isUsual = usual !== undefined && needed <= usual + 2;
+	const reason = Number.isNaN(value) && reader?.facts?.state === "unknown" ? reader.facts.note : undefined;
 	return {
 		value,
 		decimals: isUsual ? usual : needed,
 		unit: part.group.shown.unit,
 		ageMs: last?.ageMs,
 		isOverdue: last?.isOverdue === true,
-		note: [timeNote(viewer), part.signal.filter && word("Filtered")].filter(Boolean).join(" · "),
+		note: [timeNote(viewer) ?? reason, part.signal.filter && word("Filtered")].filter(Boolean).join(" · "),
 	};
 }
 

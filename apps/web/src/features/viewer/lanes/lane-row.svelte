@@ -33,6 +33,7 @@ let widthPx = $state(0);
 					{...viewer.axis.window}
 					widthPx={widthPx / viewer.scale - VALUE_AXIS_PX}
 					marginPx={12}
+					cursor={viewer.cursorTick}
 				/>
 			</div>
 		</div>

@@ -99,7 +99,10 @@ const name = $derived(heading ?? lane.title ?? first.name);
 const isFigure = $derived(hasFigure(first.type));
 const filteredSignal = $derived(signals.find(({ filter }) => filter !== null));
 const plots = $derived(lanePlots(parts.some(isPlotted) ? parts.filter(isPlotted) : parts.slice(0, 1)));
-const structureHeight = $derived((isFigure ? 260 : 130) * (lane.isTall ? 2 : 1));
+/** A card shows a map or a figure without the plots of its numbers, which would make its whole row taller. */
+const hasPlots = $derived(!isCard(first.kind) && !(isFigure && viewer.isDashboard && signals.length === 1));
+const figurePx = $derived(viewer.isDashboard ? 310 : 260);
+const structureHeight = $derived((isFigure ? figurePx : 130) * (lane.isTall ? 2 : 1));
 const { arranging } = $derived(viewer);
 
 const latest = $derived.by(() => {
@@ -196,11 +199,11 @@ function reveal(element: HTMLElement): void {
 		<LaneRow {viewer} height={structureHeight} legend={[]}>
 			{#snippet header()}
 				<h2>{first.name}</h2>
-				{#if plots.length === 0}
+				{#if plots.length === 0 || !hasPlots}
 					<SignalStatus {viewer} signal={first} />
 				{/if}
 			{/snippet}
-			<div class="time-area flex flex-col pt-1 phone:left-0!">
+			<div class="time-area flex flex-col pt-1 phone:left-0!" style:left={viewer.isDashboard ? 0 : undefined}>
 				{#if reader && isVisible}
 					<StructureView {viewer} signal={first} {reader} height={structureHeight - 8} />
 				{/if}
@@ -232,7 +235,7 @@ function reveal(element: HTMLElement): void {
 			<SignalStatus {viewer} signal={first} />
 		</EventRow>
 	{/if}
-	{#each isCard(first.kind) || isControlCard ? [] : plots as plot, index (plot.key)}
+	{#each hasPlots && !isControlCard ? plots : [] as plot, index (plot.key)}
 		<LineRow
 			{viewer}
 			{plot}

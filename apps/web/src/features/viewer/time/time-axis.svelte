@@ -18,7 +18,6 @@ const MODE_LABELS: Record<TimeMode, string> = {
 };
 
 const { axis, timeline } = $derived(viewer);
-const xOf = (timeMs: number): number => axis.shareOf(timeMs) * axis.widthPx;
 
 function choose(mode: TimeMode): void {
 	const movesSamples = mode === "aligned" || timeline.mode === "aligned";
@@ -44,20 +43,12 @@ function choose(mode: TimeMode): void {
 	<div class="relative h-[calc(24px*var(--scale))] overflow-hidden text-caption" data-testid="time-axis">
 		<div class="time-area" bind:clientWidth={axis.widthPx}>
 			{#if !viewer.isDashboard}
-				<TimeLabels ticks={viewer.ticks} {...axis.window} widthPx={axis.widthPx} />
+				<TimeLabels ticks={viewer.ticks} {...axis.window} widthPx={axis.widthPx} cursor={viewer.cursorTick} />
 			{:else if axis.live}
 				<span class="period">Last {windowText(axis.windowMs)}</span>
 			{:else}
 				<span class="period"
 					>{timeline.text(axis.window.fromMs, 1_000)} – {timeline.text(axis.window.toMs, 1_000)}</span
-				>
-			{/if}
-			{#if axis.cursorMs !== undefined && !viewer.isDashboard}
-				<span
-					class="tick cursor"
-					style:translate="clamp(-40px, {xOf(axis.cursorMs)}px - 50%, {axis.widthPx}px - 100%)"
-					data-testid="cursor-time"
-					>{timeline.text(axis.cursorMs)}</span
 				>
 			{/if}
 		</div>
@@ -91,12 +82,6 @@ function choose(mode: TimeMode): void {
 	background: var(--surface-0);
 }
 
-.tick {
-	position: absolute;
-	top: 3px;
-	white-space: nowrap;
-}
-
 .period {
 	font-size: calc(12px * var(--scale));
 	position: absolute;
@@ -108,14 +93,6 @@ function choose(mode: TimeMode): void {
 /* The cards have their own axes, so only the strip of all data needs to stay in view. */
 .foot.quiet {
 	position: static;
-}
-
-.cursor {
-	padding-inline: 8px;
-	border-radius: 5px;
-	background: var(--text-0);
-	color: var(--surface-0);
-	font-weight: 600;
 }
 
 @media (max-width: 760px) {

@@ -22,6 +22,11 @@ it.each([
 	["moves a lane down", (lanes) => moved(lanes, "s/b", "s/c"), "c,a|b;min=0,d"],
 	["moves a lane to the top", (lanes) => moved(lanes, "s/d", "s/a"), "d,a|b;min=0,c"],
 	["overlays a signal", (lanes) => overlaid(lanes, "s/b", "s/d"), "a;min=0,c,d|b"],
+	[
+		"keeps a gauge whose signal is overlaid",
+		(lanes) => overlaid(shownAs(lanes, "s/c", "gauge"), "s/c", "s/d"),
+		"a|b;min=0,c;gauge;width=1,d|c",
+	],
 	["separates a signal", (lanes) => separated(lanes, "s/b"), "a;min=0,b,c,d"],
 	[
 		"replaces limits with a span",

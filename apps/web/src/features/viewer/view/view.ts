@@ -91,9 +91,10 @@ export function moved(lanes: readonly Lane[], key: string, target: string): Lane
 	return lanes.toSpliced(from, 1).toSpliced(indexOf(lanes, target), 0, ...lanes.slice(from, from + 1));
 }
 
-/** Moves a signal into the lane of another signal, `target`. A lane has one filter, so both need the same. */
+/** Moves a signal into the lane of another signal, `target`. A lane has one filter, so both need the same. A card keeps its signal. */
 export function overlaid(lanes: readonly Lane[], key: string, target: string): Lane[] {
-	return without(lanes, key).map((lane) =>
+	const others = isCard(lanes[indexOf(lanes, key)]?.kind ?? null) ? lanes : without(lanes, key);
+	return others.map((lane) =>
 		lane.signals.includes(target) ? { ...lane, kind: null, signals: [...lane.signals, key] } : lane,
 	);
 }
