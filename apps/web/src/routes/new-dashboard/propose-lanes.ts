@@ -51,11 +51,13 @@ export function proposeLanes(sensors: readonly SensorSummary[]): ViewLane[] {
 			return section ? { section, sensor_id: sensor.sensor_id, attribute_id: attribute.attribute_id } : [];
 		}),
 	);
-	const bySection = Object.groupBy(signals.slice(0, VIEW_LIMITS.lanes), ({ section }) => section);
+	const bySection = Map.groupBy(signals.slice(0, VIEW_LIMITS.lanes), ({ section }) => section);
 	const hasSpace =
-		!bySection.lines && !bySection.vectors && signals.length <= VIEW_LIMITS.lanes - MAX_WITH_HISTORY;
+		!bySection.has("lines") &&
+		!bySection.has("vectors") &&
+		signals.length <= VIEW_LIMITS.lanes - MAX_WITH_HISTORY;
 	return Object.entries(SECTIONS).flatMap(([name, perRow]) => {
-		const ids = (bySection[name as Section] ?? []).map(({ section: _, ...id }) => id);
+		const ids = (bySection.get(name as Section) ?? []).map(({ section: _, ...id }) => id);
 		if (name === "values" && hasSpace && ids.length <= MAX_WITH_HISTORY)
 			return ids.flatMap((id): ViewLane[] => [
 				{ ...id, show: "value", width: 1 },
