@@ -65,6 +65,15 @@ test("viewer", async ({ page }) => {
 	await save("viewer", page);
 });
 
+test("dashboard", async ({ page }) => {
+	await page.setViewportSize({ width: 1360, height: 830 });
+	await page.goto("/");
+	await page.getByRole("link", { name: "Demo dashboard" }).click();
+	// The heart rate variability needs a minute.
+	await fillPlots(page, 70);
+	await save("dashboard", page);
+});
+
 test("alarm and export dialogs", async ({ page }) => {
 	await page.goto("/sensors/demo-station");
 	await page.getByTestId("time-freeze").click();

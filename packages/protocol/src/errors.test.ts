@@ -91,6 +91,7 @@ const STATUSES: Readonly<Record<ErrorCode, number>> = {
 	threshold_not_found: 404,
 	mapping_not_found: 404,
 	not_a_control: 422,
+	token_cannot_command: 403,
 	invalid_command: 422,
 	command_rejected: 422,
 	command_not_found: 404,

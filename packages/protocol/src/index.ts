@@ -137,6 +137,7 @@ export { combineScales, invertScale, isIdentityScale, type Scale, scaled } from 
 export { uuidV7 } from "./uuid-v7.ts";
 export * from "./viewer.ts";
 export * from "./viewer-requests.ts";
+export * from "./views/filter-settings.ts";
 export * from "./views/lane.ts";
 export * from "./views/lanes-query.ts";
 export * from "./views/live-link.ts";

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vites
 import { Caller, DEFAULT_MODE, push } from "../harness/access-fixture.ts";
 import { WITHIN } from "../harness/access-model/world.ts";
 import { ClusterRig, LACKS_NATS } from "../harness/cluster-rig.ts";
+import { Remote } from "../harness/control-clients.ts";
 import { columnsWith } from "../harness/find-marker.ts";
 import { createLink, LinkHolder } from "../harness/link-holder.ts";
 import { queryDatabase } from "../harness/query-database.ts";
@@ -107,6 +108,30 @@ it("omits the hidden components of a vector", async () => {
 	await poll(() => holder.values()).toEqual([1, null, 3]);
 	await ann.feed("wrist", { accelerometer: { x: 4, y: 765_433, z: 6 } });
 	await poll(() => holder.values()).toEqual([1, null, 3, 4, null, 6]);
+});
+
+it("describes each lane so that the page can draw what its owner sees", async () => {
+	const rows = Array.from({ length: 3_000 }, (_, k) => `${Date.now() - 100 * (3_000 - k)},${k % 7},${k % 5}`);
+	await ann.feed("plant", `time,a,b\n${rows.join("\n")}`);
+	const heat = { value: 20, unit: "°C" };
+	await ann.feed("plant", { heat, fan: true, bell: true, accelerometer: { x: 1, y: 2, z: 3 } });
+	const of = (attribute_id: string, more = {}) => lane("plant", { attribute_id, ...more });
+	await new Remote(ann, "plant", "fan").set({ kind: "switch" });
+	await new Remote(ann, "plant", "bell").set({ kind: "button" });
+	const lanes = [
+		of("a", { show: "xy", overlays: [of("b")] }),
+		...["fan", "bell"].map((id) => of(id)),
+		...["mean(x, 1s)", "x - 5"].map((filter) => of("heat", { filter })),
+		of("accelerometer", { filter: "abs(x)" }),
+	];
+	const holder = await visit((await createLink(ann, { lanes })).key);
+	await poll(() => holder.values(1)?.length).toBe(3_000);
+	expect(holder.view.lanes.slice(1, 3).map(({ show }) => show)).toEqual(["value", "events"]);
+	const described = holder.view.sensors[0].attributes.slice(2);
+	expect(described.map(({ control, fixed_unit }) => control?.kind ?? fixed_unit)).toEqual([
+		...[undefined, "button"],
+		...[undefined, true, undefined],
+	]);
 });
 
 it.each([

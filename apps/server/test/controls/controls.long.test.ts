@@ -139,6 +139,16 @@ describe("a device on a channel", () => {
 	});
 });
 
+it("converts a command to the unit that the device's last value states", async () => {
+	await post("boiler", { target: { value: 20, unit: "°C" } });
+	const remote = await new Remote(anna, "boiler", "target").set({ kind: "number", min: 5, max: 30 });
+	const id = await remote.send(25);
+	expect(await post("boiler", { target: { value: 68, unit: "°F" } })).toEqual([77]);
+	expect(await post("boiler", { target: { value: 21, unit: "°C" } })).toEqual([25]);
+	await post("boiler", { target: { value: 77, unit: "°F" } });
+	expect(await remote.outcome(id)).toBe("confirmed");
+});
+
 describe("the owner", () => {
 	it("overrules, removes and restores the device's control", async () => {
 		await join("lamp", { level: { control: DIMMER } });

@@ -127,6 +127,11 @@ export const SENSOR_ERRORS = defineErrors({
 		received: "Reason: {received}.",
 		advice: "See /help/controls for the ways to declare a control.",
 	},
+	token_cannot_command: {
+		status: 403,
+		expected: "This access token cannot send commands or set controls.",
+		advice: "Create one with “Can send commands”.",
+	},
 	invalid_command: {
 		status: 422,
 		expected: "A command's value must be one that the control accepts.",

@@ -136,6 +136,8 @@ export class ControlRequests {
 	#authorise(who: Identity, sensorId: string): void {
 		const sensor = this.#context.ownership.resource(sensorId);
 		if (may(who, "command", sensor)) return;
+		if (who.kind === "token" && may({ ...who, mayCommand: true }, "command", sensor))
+			throw new SensoctoError("token_cannot_command");
 		if (may(who, "see", sensor) || who.kind === "anonymous") throw new SensoctoError("forbidden");
 		throw new SensoctoError("sensor_not_found", { sensor_id: sensorId });
 	}

@@ -44,10 +44,11 @@ export function conversionOf(
 		) ?? [];
 	const { factor = 1, offset = 0, states = {} } = isMessage ? column : {};
 	const inRecipe = (column.factor ?? column.offset ?? column.pattern) === undefined ? column.unit : undefined;
-	const declared = record?.store?.get(attributeId)?.meta.deviceUnit;
+	const attribute = record?.store?.get(attributeId);
+	const declared = attribute?.meta.deviceUnit;
 	const chosen = record?.given?.attributes.get(attributeId)?.unit;
 	const stated = storedUnit(record, attributeId);
-	const unit = isMessage ? (column.unit ?? declared) : (declared ?? inRecipe);
+	const unit = attribute?.lastStatedUnit ?? (isMessage ? (column.unit ?? declared) : (declared ?? inRecipe));
 	const decision = decideUnit({ chosen, inRecipe, stated }, unit ?? stated);
 	const relation = decision.action === "convert" ? decision.relation : { scale: 1, offset: 0 };
 	return {

@@ -1,6 +1,7 @@
 import {
 	type AttributeSummary,
 	FULL_WIDTH,
+	LIMITS,
 	type LinkedView,
 	type SensorSummary,
 	type SignalId,
@@ -79,7 +80,7 @@ export function planLink(context: LinkPlanContext, link: LinkRow, sourceOf: Sour
 	const shown = access.lanes.filter(
 		(lane, index) => states[index] === "shown" && signalIdsOf(lane).every((signal) => sourceOf(signal)),
 	);
-	const { drafts, lanes } = withAliases(shown);
+	const { drafts, lanes } = withAliases(shown.map((lane) => withoutControl(lane, sourceOf)));
 	const tracks = drafts.map(({ uses, ...draft }): TrackPlan => {
 		const ofLink = { at, owner, windowMs, who: access.who, formula: access.formulaOf(draft.signal) };
 		const share = POINTS.all / drafts.length;
@@ -97,6 +98,14 @@ export function planLink(context: LinkPlanContext, link: LinkRow, sourceOf: Sour
 		suspended: states.filter((state) => state !== "left_out").length - lanes.length,
 	};
 	return { access, view, tracks, revision: revisionOf(context, { access, view, tracks }, sourceOf) };
+}
+
+/** A link has no controls, so it shows the state of one as a value. A button has no state, and shows its presses. */
+function withoutControl(lane: ViewLane, sourceOf: SourceOf): ViewLane {
+	const [signal, ...others] = signalIdsOf(lane);
+	const { control } = sourceOf(signal!)![1];
+	if (control === undefined || (lane.show ?? lane.filter) !== undefined || others.length > 0) return lane;
+	return { ...lane, show: control.kind === "button" ? "events" : "value" };
 }
 
 /** Gives each signal one track for each of its filters, and replaces the ids of the sensors with their positions. */
@@ -149,6 +158,8 @@ function shapeOf(
 }
 
 function pointsOf({ show, width = FULL_WIDTH }: ViewLane): number {
+	// The extremes of two signals have different times, so they give no pairs.
+	if (show === "xy") return LIMITS.historyPoints;
 	return show === "value" || show === "gauge" || show === "bar" ? 0 : (POINTS.full * width) / FULL_WIDTH;
 }
 

@@ -1,5 +1,6 @@
 import {
 	type AttributeSummary,
+	keepsLevel,
 	type LinkedAlarm,
 	type LinkedSources,
 	MESSAGE_CONNECTORS,
@@ -48,7 +49,9 @@ export function linkedSources(
 
 function describe(track: TrackPlan, attribute: AttributeSummary): AttributeSummary {
 	const { attribute_type, color = null, display_name, provenance, unit } = attribute;
-	const isFiltered = track.filter !== undefined;
+	const { filter, isShown } = track;
+	// A fixed unit makes the type a scalar. The units of vectors have no offsets, so any result can be converted.
+	const isDifference = filter !== undefined && !keepsLevel(filter) && isShown.length === 1;
 	// A measured interval changes all the time.
 	const intervalMs = Number(Math.max(attribute.interval_ms, track.bucketMs).toPrecision(2));
 	return {
@@ -56,9 +59,10 @@ function describe(track: TrackPlan, attribute: AttributeSummary): AttributeSumma
 		attribute_type,
 		display_name: track.isNamed ? display_name : null,
 		unit,
-		// A filter's result can be a difference, which a conversion of temperatures would falsify.
-		...((isFiltered || attribute.fixed_unit) && { fixed_unit: true }),
-		...(!isFiltered && { min: attribute.min ?? null, max: attribute.max ?? null }),
+		...((isDifference || attribute.fixed_unit) && { fixed_unit: true }),
+		// The values of a button are events, and no state.
+		...(attribute.control?.kind === "button" && { control: { kind: "button" } }),
+		...(filter === undefined && { min: attribute.min ?? null, max: attribute.max ?? null }),
 		color,
 		sampling_rate: 1_000 / intervalMs,
 		interval_ms: intervalMs,

@@ -40,3 +40,11 @@ it("has no pair in a gap, or with an extreme of another time", () => {
 		[100, 100],
 	]);
 });
+
+it("does not pair a sample with the extreme of the next one", () => {
+	const [x, y] = [
+		[10, 50],
+		[20, 50],
+	].map((times) => source(times, 10, 1, { decimated: true }));
+	expect(xyPairs([x!, y!], WINDOW)).toEqual([[50, 50]]);
+});

@@ -33,7 +33,7 @@ export function xyPairs(
 		for (let index = start; index < end; index += step) {
 			const timeMs = segment.time(index);
 			const sample = nearestSample(other.segments, timeMs);
-			if (!sample || (!sample.isExact && Math.abs(sample.timeMs - timeMs) > other.intervalMs)) continue;
+			if (!sample || (!sample.isExact && Math.abs(sample.timeMs - timeMs) > other.intervalMs / 2)) continue;
 			const own = segment.value(index, lead.component);
 			const paired = sample.values[other.component] ?? Number.NaN;
 			if (Number.isFinite(own + paired)) pairs.push(isSwapped ? [paired, own] : [own, paired]);

@@ -74,8 +74,8 @@ function noteOf({ computed, look_back_ms }: LinkLane): string {
 				{/each}
 			</ul>
 			<p>
-				It also shows the view's name and the alarm limits of gauges and bars. It has no notes and no
-				controls.
+				It also shows the view's name and the alarm limits of gauges and bars. It has no notes, and cannot
+				switch anything.
 			</p>
 		{/if}
 		{#if leftOut.length > 0}

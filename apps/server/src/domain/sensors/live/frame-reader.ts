@@ -38,6 +38,8 @@ export interface ReadSample extends SentSample {
 	gapMs: number;
 	/** The number of further samples that it counts as in a step, because it is a large structured value. */
 	readonly extraWork?: number;
+	/** The unit that the value has stated. */
+	readonly unit?: string | undefined;
 }
 
 /** An attribute that must be created or changed before its samples are stored. */
@@ -253,7 +255,7 @@ export class FrameReader {
 			if (isPart !== true) return;
 			sample = target.reader.unknown();
 		} else if (!isUnknown(sample)) target.values++;
-		this.#push(target, { attributeId: target.id, time, sample, gapMs: NO_NEXT, stepMs, extraWork });
+		this.#push(target, { attributeId: target.id, time, sample, gapMs: NO_NEXT, stepMs, extraWork, unit });
 	}
 
 	#refuse({ id, reader, type }: Target, index: number, received: string): void {

@@ -1,10 +1,10 @@
 <script lang="ts">
+import { cleanEeg } from "@sensocto/protocol";
 import { Attempt } from "../../../api/attempt.svelte.ts";
 import Problem from "../../../ui/problem.svelte";
 import { withFilter } from "../view/view.ts";
 import type { ViewerSignal } from "../view/viewer-signals.ts";
 import type { ViewerState } from "../viewer-state.svelte.ts";
-import { cleanEeg } from "./filter-settings.ts";
 import { isEeg, likenessOf, readSampling } from "./filter-targets.ts";
 
 interface Props {

@@ -1,6 +1,13 @@
 <script lang="ts">
 import { FORMULA_LIMITS, Formula, FormulaError } from "@sensocto/formulas";
-import { phraseText, signalKey } from "@sensocto/protocol";
+import {
+	expressionOf,
+	type FilterSettings,
+	phraseText,
+	removableMains,
+	settingsOf,
+	signalKey,
+} from "@sensocto/protocol";
 import { untrack } from "svelte";
 import { ApiError } from "../../../api/api-error.ts";
 import { storedUnit } from "../../../charts/readout/field-unit.ts";
@@ -11,7 +18,6 @@ import Problem from "../../../ui/problem.svelte";
 import { withFilter } from "../view/view.ts";
 import type { ViewerSignal } from "../view/viewer-signals.ts";
 import type { ViewerState } from "../viewer-state.svelte.ts";
-import { expressionOf, type FilterSettings, removableMains, settingsOf } from "./filter-settings.ts";
 import { likenessOf, readSampling } from "./filter-targets.ts";
 
 const { viewer, signal, close }: { viewer: ViewerState; signal: ViewerSignal; close: () => void } = $props();

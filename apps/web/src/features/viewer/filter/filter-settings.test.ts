@@ -1,7 +1,7 @@
 import { Formula } from "@sensocto/formulas";
+import { cleanEeg, expressionOf, settingsOf } from "@sensocto/protocol";
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { cleanEeg, expressionOf, settingsOf } from "./filter-settings.ts";
 
 it("reads the settings that it writes", async () => {
 	const settings = fc.record({

@@ -106,7 +106,7 @@ const structureHeight = $derived((isFigure ? figurePx : 130) * (lane.isTall ? 2 
 const { arranging } = $derived(viewer);
 
 const latest = $derived.by(() => {
-	if (!reader?.labels || control?.kind === "button") return undefined;
+	if (!reader?.labels || first.attribute.control?.kind === "button") return undefined;
 	if (reader.labels.hasTooManyChanges) return "Too many changes. Zoom in.";
 	if (viewer.axis.live) return reader.events.at(-1)?.text ?? reader.facts?.value.text;
 	return eventAt(reader.events, reader.timeMs - reader.shiftMs, 0)?.text;

@@ -51,6 +51,9 @@ export function settingsOf(expression: string): FilterSettings | undefined {
 	return rest === "x" ? settings : undefined;
 }
 
+/** Returns whether a filter's results keep the signal's level, so that their unit can be converted: a high-passed 0 °C is not 32 °F. */
+export const keepsLevel = (expression: string): boolean => settingsOf(expression)?.highpass === "";
+
 /** Returns the mains frequencies that can be removed at a sampling rate. */
 export const removableMains = (rateHz: number): number[] =>
 	MAINS_HZ.filter((hz) => hz + NOTCH_REACH_HZ < rateHz / 2);
