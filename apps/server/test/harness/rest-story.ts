@@ -179,10 +179,15 @@ async function sensorStory(ask: Ask, ann: { token: string }): Promise<void> {
 	await ask("PATCH", `/api/formulas/${formula.id}`, { body: { name: "Twice" } });
 	await ask("GET", "/api/formulas");
 	for (const method of ["GET", "DELETE"]) await ask(method, `/api/formulas/${formula.id}`);
-	const saved = { name: "Level", window_ms: 60_000, lanes: [{ sensor_id: "tank", attribute_id: "level" }] };
+	const saved = { name: "Level", window_ms: 60_000, lanes: [{ sensor_id: "gift", attribute_id: "temp" }] };
 	const { view } = await ask("POST", "/api/views", { body: saved });
 	await ask("PUT", `/api/views/${view.id}`, { body: { ...saved, name: "Tank" } });
 	await ask("GET", "/api/views");
+	const links = `/api/views/${view.id}/links`;
+	const { link } = await ask("POST", links, { body: { expires_in_s: 60 } });
+	for (const path of [links, "/api/live-links"]) await ask("GET", path);
+	await ask("POST", `${links}/${link.id}/resume`);
+	await ask("DELETE", `${links}/${link.id}`);
 	for (const method of ["GET", "DELETE"]) await ask(method, `/api/views/${view.id}`);
 	const bound = { sensor_id: "gift", attribute_id: "temp", above: 30 };
 	const { threshold } = await ask("POST", "/api/me/thresholds", { body: bound });

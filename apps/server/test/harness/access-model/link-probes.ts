@@ -39,8 +39,9 @@ export class LinkProbe {
 		const visitor = await LinkHolder.open(world.rig.server, ofAll.key);
 		await expect.poll(() => visitor.text, WITHIN).toContain(latest);
 		await visitor.close();
-		const foreign = markers.find(visitor.text).filter(([, { sensor }]) => {
-			return sensor === undefined || model.sensors.get(sensor)!.owner !== probe.#creator;
+		const foreign = markers.find(visitor.text).filter(([, marker]) => {
+			if (marker.kind === "person") return marker.name.person !== probe.#creator;
+			return marker.sensor === undefined || model.sensors.get(marker.sensor)!.owner !== probe.#creator;
 		});
 		expect(foreign).toEqual([]);
 		await owner.ok("DELETE", ofAll.viewPath);
@@ -100,6 +101,8 @@ export class LinkProbe {
 
 	expectNoLeaks(): void {
 		const leaks = this.#world.markers.find(this.#holder?.text ?? "").filter(([, marker]) => {
+			// A phone's default name contains its owner's.
+			if (marker.kind === "person") return marker.name.person !== this.#creator;
 			if (marker.sensor !== this.#sensor) return true;
 			if (marker.kind === "sample") return marker.attribute !== SIGNAL || this.#hidden.has(marker.step);
 			return marker.kind !== "name" && marker.kind !== "ID";
