@@ -91,7 +91,7 @@ export function step(command: Command, event: CommandEvent): Step {
 export function hasValue({ control, value }: Command, sample: unknown): boolean {
 	if (typeof value === "boolean") return isSwitchedOn(sample) === value;
 	if (control.kind !== "number") {
-		// A transport without types turns the choices `1.0` and `true` into a number and a boolean.
+		// A transport without types turns the choices `2.50` and `true` into a number and a boolean.
 		if (typeof sample === "number") return Number(value) === sample;
 		return typeof sample !== "object" && String(sample) === value;
 	}
