@@ -2,7 +2,7 @@ import { readSwitch } from "./catalogue/alarm-scale.ts";
 import { isRecord } from "./json.ts";
 import { HOUR_MS } from "./time-units.ts";
 
-/** What a signal accepts as a command. The limits of a number are in the signal's unit. */
+/** The commands that a signal accepts. The limits of a number are in the signal's unit. */
 export type Control =
 	| { kind: "switch" }
 	| { kind: "number"; min: number; max: number; step?: number }

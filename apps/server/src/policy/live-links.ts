@@ -1,4 +1,4 @@
-/** What the holder of a live link may read. A link has its own grants of each sensor, which a stop closes like a room's. */
+/** The permissions of a live link's holder. A link has its own grants of each sensor, which a stop closes like a room's. */
 
 import { coveredBy, mergeRanges, openGrant, type ReadableRange } from "./grants.ts";
 import { type Identity, type Person, personOf } from "./identity.ts";

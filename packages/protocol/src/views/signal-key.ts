@@ -9,7 +9,7 @@ export function signalKey({ sensorId, attributeId }: SignalId): string {
 	return `${encodeURIComponent(sensorId)}/${encodeURIComponent(attributeId)}`;
 }
 
-/** Removes the number with which the viewer tells apart the lanes of one signal, as in `air/temp#2`. */
+/** Removes the number with which the viewer distinguishes the lanes of one signal, as in `air/temp#2`. */
 export const plainKey = (key: string): string => key.replace(/#\d+$/, "");
 
 /** Parses a {@link signalKey}. Returns undefined if it is malformed. */

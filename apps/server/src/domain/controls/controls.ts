@@ -6,7 +6,7 @@ import type { UpgradeGate } from "../../infrastructure/database/upgrade-gate.ts"
 import { PendingWrites, type Unstored } from "../../infrastructure/pending-writes.ts";
 import type { ControlsTable } from "./tables.ts";
 
-/** What is known about the control of one signal. */
+/** The stored settings of one signal's control. */
 export type ControlRow = Readonly<Selectable<ControlsTable>>;
 
 /** The owner's part of a row. */

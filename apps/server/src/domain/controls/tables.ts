@@ -10,7 +10,7 @@ declare module "../../infrastructure/database/schema.ts" {
 
 type OptionalControl = ColumnType<Control | null, string | null | undefined, string | null>;
 
-/** What the owner and the device have specified about the control of a signal. */
+/** The control of a signal, as its owner and its device have specified it. */
 export interface ControlsTable {
 	sensor_id: string;
 	attribute_id: string;

@@ -12,7 +12,7 @@ import type { SensorRecord } from "../../domain/sensor-index/sensor-record.ts";
 import { type ChannelReply, type ChannelSocket, ok } from "../socket/channels/channel.ts";
 import { refusal } from "./durable-batches.ts";
 
-/** What the transports need of the controls. */
+/** The parts of the controls that the transports use. */
 export type DeviceControls = Pick<ControlsPart, "commands" | "declare" | "valueForDevice">;
 
 /** Returns a command in the form in which a channel or an HTTP response carries it. */

@@ -51,7 +51,7 @@ export interface TrackPlan extends TrackShape {
 	readonly maxPoints: number;
 }
 
-/** What a link shows at one moment. */
+/** The lanes and tracks of a link at one moment. */
 export interface LinkPlan {
 	readonly access: LinkAccess;
 	readonly view: LinkedView;

@@ -10,7 +10,7 @@ import type { RangeSpectrogram } from "@sensocto/protocol/schemas";
 import type { HistoryResponse } from "../../api/history-api.ts";
 import { GAP_INTERVALS } from "../../charts/trend/data/trend-segment.ts";
 
-/** The points that a link's channel has sent for one signal. They answer the viewer's requests for its history. */
+/** The points that a link's channel has sent for one signal. They serve the viewer's requests for its history. */
 export class TrackHistory {
 	/** Resolves when the first points have arrived. */
 	readonly loaded: Promise<void>;

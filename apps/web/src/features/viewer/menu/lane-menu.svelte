@@ -45,7 +45,7 @@ let statusText = $state("");
 
 const signal = $derived(signals.find(({ key }) => key === chosenKey) ?? signals[0]!);
 const { attribute, attributeId, label, sensor, sensorId, type } = $derived(signal);
-/** The server has the last word, but needs no request for the usual cases. */
+/** The server decides. This check saves a request in the common cases. */
 const mayBeControl = $derived(
 	(sensor.owner_id ? sensor.owner_id === person.me?.id : person.isOperator) &&
 		!sensor.formula_id &&
