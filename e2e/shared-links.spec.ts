@@ -87,7 +87,8 @@ test("going back restores the scroll position", async ({ page, device }) => {
 	await expect(page.getByRole("heading", { level: 1 })).toContainText("place-17");
 	await page.goBack();
 	await expect(tile).toBeInViewport();
-	expect(await page.evaluate(() => scrollY)).toBe(before);
+	// The browser adjusts the position by a few pixels when the content above it changes its height.
+	expect(Math.abs((await page.evaluate(() => scrollY)) - before)).toBeLessThan(20);
 	await page.reload();
 	await expect(tile).toBeInViewport();
 });

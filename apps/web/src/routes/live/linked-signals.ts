@@ -27,6 +27,10 @@ interface Track {
 
 const SIGNAL_PATH = /^\/api\/sensors\/([^/]+)\/attributes\/([^/]+)\/(history|spectrogram)$/;
 
+/** Safari 16.4 has no static method for this. */
+const respondWith = (body: object, status = 200): Response =>
+	new Response(JSON.stringify(body), { status, headers: { "content-type": "application/json" } });
+
 let generation = 0;
 
 /**
@@ -94,7 +98,7 @@ export class LinkedSignals {
 
 	/** Returns the response to a request of the viewer, or undefined if a link has no such data. */
 	async respond(url: URL): Promise<Response | undefined> {
-		if (url.pathname === "/api/me/thresholds") return Response.json({ thresholds: this.#alarms });
+		if (url.pathname === "/api/me/thresholds") return respondWith({ thresholds: this.#alarms });
 		const [, sensorId = "", attributeId = "", route] = SIGNAL_PATH.exec(url.pathname) ?? [];
 		const track = this.#find(sensorId, attributeId);
 		if (track === undefined) return undefined;
@@ -102,13 +106,13 @@ export class LinkedSignals {
 		await history.loaded;
 		if (history.hasFailed) {
 			const message = "This lane cannot be computed.";
-			return Response.json({ error: "invalid_expression", message }, { status: 422 });
+			return respondWith({ error: "invalid_expression", message }, 422);
 		}
 		const attribute = this.#sensors
 			.get(sensorId)!
 			.attributes.find((each) => each.attribute_id === attributeId)!;
 		const query = url.searchParams;
-		return Response.json(
+		return respondWith(
 			route === "history"
 				? history.read(attribute, query)
 				: history.spectrogram(attribute, query.get("field")),
