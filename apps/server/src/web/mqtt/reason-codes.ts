@@ -26,6 +26,7 @@ const BY_ERROR: Readonly<Partial<Record<ErrorCode, number>>> = {
 	unauthorized: REASONS.notAuthorized,
 	forbidden: REASONS.notAuthorized,
 	invalid_token: REASONS.notAuthorized,
+	token_cannot_command: REASONS.notAuthorized,
 	data_too_large: REASONS.badPayload,
 	unread_topic: REASONS.badTopic,
 	invalid_topic: REASONS.badTopic,
