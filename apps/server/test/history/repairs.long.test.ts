@@ -79,6 +79,17 @@ it("restores a sensor with the repairs and deletions from before its deletion", 
 	expect(await values(owner, "probe")).toEqual([50, 100, -499.5, 110]);
 });
 
+it("keeps earlier markings in force when a sensor is restored after a shift", async () => {
+	const path = "/api/sensors/gauge";
+	for (const level of [-999, 1]) await store("gauge", level);
+	await owner.ok("POST", `${path}/samples/missing`, { attribute: "level", max: -999 });
+	await owner.ok("DELETE", path);
+	await store("gauge", 2);
+	await owner.ok("POST", `${path}/samples/shift`, { by_ms: -HOUR_MS });
+	await owner.ok("POST", `${path}/restore`);
+	expect(await values(owner, "gauge")).toEqual([1, 2]);
+});
+
 it("removes only the marked values from alarms", async () => {
 	await store("well", -999.9);
 	for (const limit of [{ below: 0 }, { above: 50 }])

@@ -3,6 +3,7 @@ import type pg from "pg";
 import { kyselyOn } from "../../infrastructure/database/kysely-on.ts";
 import type { Schema } from "../../infrastructure/database/schema.ts";
 import { followShift } from "../../policy/shifted-grants.ts";
+import { FOR_EVER } from "../../storage/history/removal/affected-series.ts";
 import type { Edit } from "../../storage/history/removal/edit-list.ts";
 import { type Shift, targetOf } from "../../storage/history/removal/shift-samples.ts";
 import type { GrantStore } from "../rooms/sharing/grant-store.ts";
@@ -72,14 +73,17 @@ export async function applyTimeRules(shift: AppliedShift): Promise<Committed[]> 
 	return afterwards;
 }
 
-/** The hidden samples have moved with the visible ones. Each removal names the hours in which its samples now are. */
+/**
+ * The hidden samples have moved with the visible ones. Each removal names the hours in which its samples now are. A
+ * removal of all times keeps its range, by which a restore recognises the deletion of a sensor.
+ */
 async function moveRemovals({ client, sensor, ...shift }: AppliedShift): Promise<undefined> {
 	await client.query(
 		`update removals r set (from_at, to_at) = (
 			select coalesce(min(hour), r.from_at), coalesce(max(hour) + $4 * interval '1 millisecond', r.to_at)
 			from removed_series s join history_hours h on h.series_id = s.kept_as where s.removal_id = r.id)
-		where sensor_id = $1 and to_at >= $2 and from_at <= $3`,
-		[sensor.id, new Date(shift.fromMs), new Date(shift.toMs), HOUR_MS - 1],
+		where sensor_id = $1 and to_at >= $2 and from_at <= $3 and not (from_at <= 'epoch' and to_at >= $5)`,
+		[sensor.id, new Date(shift.fromMs), new Date(shift.toMs), HOUR_MS - 1, new Date(FOR_EVER)],
 	);
 }
 
