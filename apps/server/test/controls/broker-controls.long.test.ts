@@ -90,12 +90,7 @@ describe.skipIf(findProgram("mosquitto") === undefined)("controls behind a broke
 		const board = await connect();
 		await board.client.publishAsync("sensocto/valve", '{"level":1}');
 		const valve = await new Remote(owner, "valve").set(DIMMER);
-		const waiting = await valve.send(35);
-		await owner.feed(
-			"logger",
-			Array.from({ length: 20 }, (_, n) => ({ level: 1, timestamp: Date.now() - n * 10 * MINUTE_MS })),
-		);
-		const logger = await new Remote(owner, "logger").set(DIMMER);
+		const waiting = await valve.send(35, 600);
 		const attributes = {
 			bell: { control: { kind: "button" } },
 			level: { control: DIMMER },
@@ -106,10 +101,16 @@ describe.skipIf(findProgram("mosquitto") === undefined)("controls behind a broke
 		const confirmed = await level!.send(2);
 		await door.report({ level: 2 });
 		expect(await level!.outcome(confirmed)).toBe("confirmed");
-		await fan!.send(4);
+		await fan!.send(4, 600);
 		await bell!.send();
 		await expect.poll(() => door.values).toContain(true);
 
+		// These samples have not reached the database at the kill.
+		await owner.feed(
+			"logger",
+			Array.from({ length: 20 }, (_, n) => ({ level: 1, timestamp: Date.now() - n * 10 * MINUTE_MS })),
+		);
+		const logger = await new Remote(owner, "logger").set(DIMMER);
 		rig.server.process.kill();
 		await rig.server.process.exited;
 		// This report waits at the broker, so its age is unknown.
@@ -117,8 +118,9 @@ describe.skipIf(findProgram("mosquitto") === undefined)("controls behind a broke
 		await start();
 		const again = await ChannelDevice.join(owner, "door");
 		onTestFinished(() => again.socket.ws.terminate());
+		await expect.poll(() => again.values, WITHIN).toEqual([4]);
 		await fan!.send(6);
-		await expect.poll(() => again.values).toEqual([4, 6]);
+		await expect.poll(() => again.values, WITHIN).toEqual([4, 6]);
 		expect((await level!.read(confirmed)).state).toBe("confirmed");
 		const { expires_at } = await logger.read(await logger.send(9));
 		expect(Math.round((Date.parse(expires_at) - Date.now()) / MINUTE_MS)).toBe(30);

@@ -1,4 +1,3 @@
-import { SensoctoError } from "@sensocto/protocol";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import { withTimeout } from "../../../infrastructure/or-aborted.ts";
 import type { Retries } from "../../../infrastructure/retries.ts";
@@ -14,11 +13,11 @@ export interface SpilledSensorsContext {
 	readonly clocks: Pick<SensorClocks, "adopt">;
 	readonly ownership: Pick<Ownership, "recover">;
 	readonly pool: Pick<RepoReplicatorPool, "drain" | "spilledSensors">;
-	readonly removals: Pick<SensorRemovals, "find">;
+	readonly removals: Pick<SensorRemovals, "reload">;
 	readonly retries: Pick<Retries, "run">;
 }
 
-/** Restores sensors that exist only in spill files after a restart: they first appeared during an outage, or just before a kill. */
+/** Lists the sensors, signals and last values that exist only in spill files after an outage or a kill. */
 export class SpilledSensors implements Worker {
 	readonly #context: SpilledSensorsContext;
 
@@ -40,11 +39,6 @@ export class SpilledSensors implements Worker {
 	async #register(): Promise<void> {
 		const { pool, removals } = this.#context;
 		await pool.drain();
-		for (const { sensorId } of pool.spilledSensors) {
-			await removals.find(sensorId).catch((error: unknown) => {
-				const isRemoved = error instanceof SensoctoError && error.code === "sensor_not_found";
-				if (!isRemoved) throw error;
-			});
-		}
+		await removals.reload(pool.spilledSensors.map(({ sensorId }) => sensorId));
 	}
 }
