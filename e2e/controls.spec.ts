@@ -1,10 +1,11 @@
-import type { Locator, Page } from "@playwright/test";
+import type { Locator, Page, Route } from "@playwright/test";
 import { emulateBoard } from "./fixtures/emulated-board.ts";
 import { expect, test } from "./fixtures/test.ts";
 import { expectUsable } from "./fixtures/usable-page.ts";
 import type { DeviceFacts, VirtualDevice } from "./fixtures/virtual-device.ts";
 
 const STATE = { fan: false, vent: 20, shade: "Open" };
+const FINGER_REST_MS = 150;
 
 /** Connects a device that obeys every command, and returns the values that it receives. */
 async function connect(device: (facts: DeviceFacts) => Promise<VirtualDevice>, id: string) {
@@ -51,7 +52,9 @@ test("controls show the reported state, and what has become of a command", async
 	await expect(vent).toHaveAttribute("aria-valuetext", "20 %");
 	expect(sent).toEqual([]);
 
-	await page.route("**/fan/commands", (route) => route.abort(), { times: 1 });
+	// A route that is added after another one has ended can miss its request.
+	const overrides: ((route: Route) => Promise<void>)[] = [(route) => route.abort()];
+	await page.route("**/fan/commands", (route) => overrides.shift()?.(route) ?? route.continue());
 	await fan.press("Space");
 	await expect(laneOf(page, "fan").getByRole("alert")).toContainText("The server is not responding.");
 	await expect(statusOf(page, "fan")).toBeEmpty();
@@ -67,11 +70,7 @@ test("controls show the reported state, and what has become of a command", async
 	decision.resolve();
 	await expect(statusOf(page, "fan")).toHaveText("Refused: On. The fan is blocked.");
 	const obeyAgain = stream.onCommand("fan", () => {});
-	await page.route(
-		"**/fan/commands",
-		(route) => route.continue({ postData: { value: true, expires_in_s: 0.2 } }),
-		{ times: 1 },
-	);
+	overrides.push((route) => route.continue({ postData: { value: true, expires_in_s: 0.2 } }));
 	await fan.press("Space");
 	await expect(statusOf(page, "fan")).toHaveText("Expired without confirmation: On");
 	await expect(fan).not.toBeChecked();
@@ -111,6 +110,8 @@ test.describe("on a phone", () => {
 			await browser.send("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: at(0) });
 			for (let step = 1; step <= 20; step++)
 				await browser.send("Input.dispatchTouchEvent", { type: "touchMove", touchPoints: at(step / 20) });
+			// A finger that leaves while it moves starts a fling, and the tap that stops a fling is no click.
+			await page.waitForTimeout(FINGER_REST_MS);
 			await browser.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
 		}
 		await page.goto("/sensors/controls-phone");

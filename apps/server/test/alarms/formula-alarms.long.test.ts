@@ -61,8 +61,9 @@ describe("a changed input", () => {
 		expect((await read()).converted_limits).not.toBeNull();
 
 		await change({ above: 80 });
-		await ann.feed("left", { level: 21 });
-		await expect.poll(read, WITHIN).toMatchObject({ status: { state: "firing" }, alarm: { value: 230 } });
+		// The last result can raise the alarm before the next one arrives, so both are equal.
+		await ann.feed("left", { level: 20 });
+		await expect.poll(read, WITHIN).toMatchObject({ status: { state: "firing" }, alarm: { value: 220 } });
 		await setFactor("right", 10);
 		await expect.poll(status, WITHIN).toMatchObject(SUSPENDED);
 		await setFactor("right", 1);
