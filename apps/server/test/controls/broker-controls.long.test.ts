@@ -91,6 +91,15 @@ describe.skipIf(findProgram("mosquitto") === undefined)("controls behind a broke
 		await board.client.publishAsync("sensocto/valve", '{"level":1}');
 		const valve = await new Remote(owner, "valve").set(DIMMER);
 		const waiting = await valve.send(35, 600);
+		for (const target of [
+			{ value: 20, unit: "°C" },
+			{ value: 68, unit: "°F" },
+		])
+			await board.client.publishAsync("sensocto/boiler", JSON.stringify({ target }));
+		await expect.poll(async () => (await rig.server.history("boiler", "target"))?.v, WITHIN).toHaveLength(2);
+		const boiler = await new Remote(owner, "boiler", "target").set({ kind: "number", min: 5, max: 30 });
+		// This stores what is known about the device.
+		await boiler.send(20.5);
 		const attributes = {
 			bell: { control: { kind: "button" } },
 			level: { control: DIMMER },
@@ -124,6 +133,10 @@ describe.skipIf(findProgram("mosquitto") === undefined)("controls behind a broke
 		expect((await level!.read(confirmed)).state).toBe("confirmed");
 		const { expires_at } = await logger.read(await logger.send(9));
 		expect(Math.round((Date.parse(expires_at) - Date.now()) / MINUTE_MS)).toBe(30);
+
+		const heater = await connect("sensocto/boiler/target/set");
+		await boiler.send(25);
+		await expect.poll(() => texts(heater), WITHIN).toContain("77");
 
 		await expect.poll(async () => (await rig.server.history("valve", "level"))?.v, WITHIN).toContain(35);
 		expect((await valve.read(waiting)).state).toBe("waiting");

@@ -117,9 +117,17 @@ export class ControlRequests {
 		this.#authorise(who, sensorId);
 		const createdAt = Math.floor(clock.now());
 		const command: Command = {
-			...{ id: uuidV7(createdAt), sensorId, attributeId, control, value },
-			...{ createdAt, expiresAt: createdAt + Math.ceil(waitMs) },
-			...{ state: "waiting", isSpent: false, endedAt: null, reason: null },
+			id: uuidV7(createdAt),
+			sensorId,
+			attributeId,
+			control,
+			value,
+			createdAt,
+			expiresAt: createdAt + Math.ceil(waitMs),
+			state: "waiting",
+			isSpent: false,
+			endedAt: null,
+			reason: null,
 		};
 		await commands.add(command);
 		const changes = { attribute: attributeId, value, command: command.id, via: request.via };

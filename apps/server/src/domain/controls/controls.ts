@@ -13,12 +13,12 @@ export type ControlRow = Readonly<Selectable<ControlsTable>>;
 export type Choice = Pick<ControlRow, "chosen" | "is_announced" | "is_removed">;
 
 /** The device's part of a row. */
-type Declaration = Pick<ControlRow, "declared" | "field" | "state_topic">;
+type Declaration = Pick<ControlRow, "declared" | "device_unit" | "field" | "state_topic">;
 
 /** The choice that leaves the control to the device. */
 export const NO_CHOICE: Choice = { chosen: null, is_announced: false, is_removed: false };
 
-const NO_DECLARATION: Declaration = { declared: null, field: null, state_topic: null };
+const NO_DECLARATION: Declaration = { declared: null, device_unit: null, field: null, state_topic: null };
 
 /** Returns the control that applies. The owner's choice wins. */
 export const controlOf = (row: ControlRow | undefined): Control | undefined =>
@@ -81,6 +81,7 @@ export class Controls {
 		const after = { ...before, ...declaration };
 		const isSame =
 			isSameControl(before.declared ?? undefined, after.declared ?? undefined) &&
+			before.device_unit === after.device_unit &&
 			before.field === after.field &&
 			before.state_topic === after.state_topic;
 		const isFull =
@@ -134,12 +135,13 @@ export class Controls {
 		if (!gate.isOpen) return { postponed: sensorIds };
 		const declarations = sensorIds.flatMap((id) => [...(this.#bySensor.get(id)?.values() ?? [])]);
 		const { rows } = await sql<{ sensor_id: string }>`
-			insert into controls (sensor_id, attribute_id, declared, state_topic, field)
-			select sensor_id, attribute_id, declared, state_topic, field
+			insert into controls (sensor_id, attribute_id, declared, device_unit, state_topic, field)
+			select sensor_id, attribute_id, declared, device_unit, state_topic, field
 			from jsonb_populate_recordset(null::controls, ${JSON.stringify(declarations)}::jsonb)
 			where exists (select from sensors where external_id = sensor_id)
 			on conflict (sensor_id, attribute_id) do update
-				set declared = excluded.declared, state_topic = excluded.state_topic, field = excluded.field
+				set declared = excluded.declared, device_unit = excluded.device_unit,
+					state_topic = excluded.state_topic, field = excluded.field
 			returning sensor_id`.execute(this.#kysely);
 		const stored = new Set(rows.map(({ sensor_id }) => sensor_id));
 		return { postponed: sensorIds.filter((id) => !stored.has(id)) };

@@ -31,12 +31,14 @@ const DIGITS = 11;
  *
  * @param isMessage Whether the device sends by HTTP or MQTT. No column applies on a channel: the client of a board
  * applies the recipe itself, in both directions.
+ * @param rememberedUnit The last result of {@link deviceUnitOf}.
  */
 export function conversionOf(
 	record: SensorRecord | undefined,
 	recipe: Recipe | undefined,
 	attributeId: string,
 	isMessage: boolean,
+	rememberedUnit: string | null | undefined,
 ): Conversion {
 	const [, column = {}] =
 		Object.entries(recipe?.columns ?? {}).find(
@@ -45,7 +47,7 @@ export function conversionOf(
 	const { factor = 1, offset = 0, states = {} } = isMessage ? column : {};
 	const inRecipe = (column.factor ?? column.offset ?? column.pattern) === undefined ? column.unit : undefined;
 	const attribute = record?.store?.get(attributeId);
-	const declared = attribute?.meta.deviceUnit;
+	const declared = attribute?.meta.deviceUnit ?? rememberedUnit ?? undefined;
 	const chosen = record?.given?.attributes.get(attributeId)?.unit;
 	const stated = storedUnit(record, attributeId);
 	const unit = attribute?.lastStatedUnit ?? (isMessage ? (column.unit ?? declared) : (declared ?? inRecipe));
@@ -55,6 +57,17 @@ export function conversionOf(
 		states,
 		scale: combineScales({ factor, offset }, { factor: relation.scale, offset: relation.offset }),
 	};
+}
+
+/** Returns the unit that a device has stated, or null for none. Undefined if this node has not heard from it lately. */
+export function deviceUnitOf(
+	record: SensorRecord | undefined,
+	attributeId: string,
+): string | null | undefined {
+	const attribute = record?.sensor ? record.store?.get(attributeId) : undefined;
+	return (
+		attribute?.lastStatedUnit ?? attribute?.meta.deviceUnit ?? (attribute?.ring.length ? null : undefined)
+	);
 }
 
 /** Returns the value that a device would have to report to confirm a command. */

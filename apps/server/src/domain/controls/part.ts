@@ -14,14 +14,20 @@ import { type Base, worker } from "../../part.ts";
 import type { AuditPart } from "../../storage/audit/part.ts";
 import type { ReadingPart } from "../reading/part.ts";
 import type { SensorIndexPart } from "../sensor-index/part.ts";
-import type { DeviceLink } from "../sensor-index/sensor-record.ts";
+import type { DeviceLink, SensorRecord } from "../sensor-index/sensor-record.ts";
 import type { SensorsPart } from "../sensors/part.ts";
 import type { Command } from "./command.ts";
 import { CommandRows } from "./command-store.ts";
 import { Commands, type Outlet } from "./commands.ts";
 import { ControlRequests, isAccepted } from "./control-requests.ts";
 import { Controls } from "./controls.ts";
-import { type Conversion, conversionOf, inSignalUnit, valueForDevice } from "./device-values.ts";
+import {
+	type Conversion,
+	conversionOf,
+	deviceUnitOf,
+	inSignalUnit,
+	valueForDevice,
+} from "./device-values.ts";
 
 declare module "../sensor-index/sensor-record.ts" {
 	interface DeviceLink {
@@ -66,7 +72,17 @@ export function controlsPart(
 		record.controls = sensorIndex.controls.get(sensorId);
 		record.sensor?.pushConfig();
 		sensors.directory.peek()?.changed(record, "state");
+		rememberUnits(record);
 	}
+
+	/** A command can reach a device before its next report, after a restart or from another node. */
+	function rememberUnits(record: SensorRecord): void {
+		for (const attributeId of record.controls?.keys() ?? []) {
+			const unit = deviceUnitOf(record, attributeId);
+			if (unit !== undefined) controls.declare(record.id, attributeId, { device_unit: unit });
+		}
+	}
+	sensors.controlledListeners.add(rememberUnits);
 
 	const controls = new Controls({
 		log,
@@ -104,7 +120,13 @@ export function controlsPart(
 		openSignal: (who, id, attributeId) => reading.opener.openForAlarm(who, id, attributeId),
 	});
 	const conversion = (sensorId: string, attributeId: string, isMessage: boolean): Conversion =>
-		conversionOf(registry.lookup(sensorId), recipeOf(sensorId), attributeId, isMessage);
+		conversionOf(
+			registry.lookup(sensorId),
+			recipeOf(sensorId),
+			attributeId,
+			isMessage,
+			controls.find(sensorId, attributeId)?.device_unit,
+		);
 
 	/** The database ends the commands and the announcements of a sensor that is deleted or transferred. */
 	const reload = (sensorId: string): void => {

@@ -22,6 +22,8 @@ export interface ControlsTable {
 	is_announced: Generated<boolean>;
 	/** The device's control, in the signal's unit. */
 	declared: OptionalControl;
+	/** The unit that the device has last stated for its numbers. */
+	device_unit: string | null;
 	/** The MQTT topic and the field in which a device of a known family reports the signal. */
 	state_topic: string | null;
 	field: string | null;

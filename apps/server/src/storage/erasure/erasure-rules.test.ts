@@ -19,7 +19,7 @@ const DELETED_WITH_ROW: Record<string, string> = {
 	bio_states: "state",
 	blob_refs: "name",
 	commands: "attribute_id control value state reason",
-	controls: "attribute_id chosen declared state_topic field",
+	controls: "attribute_id chosen declared device_unit state_topic field",
 	connector_sensor_types: "sensor_type",
 	connectors: "external_id connector_type",
 	sensor_recipes: "recipe chosen sources successors",

@@ -150,7 +150,11 @@ function shapeOf(
 			: { component, maxHz: Math.max(...own.map(({ max_hz = Infinity }) => max_hz)) };
 	});
 	return {
-		...{ hasLabels, isStructured, lanes, maxPoints, spectrograms },
+		hasLabels,
+		isStructured,
+		lanes,
+		maxPoints,
+		spectrograms,
 		isShown: isStructured ? [true] : isShown,
 		isNamed: lanes.some(({ overlays, title }) => title === undefined || Boolean(overlays?.length)),
 		bucketMs: hasLabels ? 0 : Math.min(MAX_BUCKET_MS, (2 * windowMs) / maxPoints),

@@ -12,6 +12,7 @@ export const controlsMigration: Migration = {
 				is_removed boolean not null default false,
 				is_announced boolean not null default false,
 				declared jsonb,
+				device_unit text,
 				state_topic text,
 				field text,
 				primary key (sensor_id, attribute_id)
