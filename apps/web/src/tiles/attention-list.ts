@@ -72,7 +72,7 @@ function silence(
 	const ageMs = now - last.atMs;
 	const intervalMs = principal.interval_ms > 0 ? principal.interval_ms : catalogued(principal).intervalMs;
 	const freshness = { online: true, ageMs: ageMs - behindMs, intervalMs, windowMs: sensor.window_ms };
-	const state = freshnessState(freshness);
+	const state = freshnessState({ ...freshness, isControl: principal.control !== undefined });
 	if (state !== "stale") return undefined;
 	return { kind: "stale", text: `no ${attributeLabel(principal)} for ${duration(ageMs)}` };
 }

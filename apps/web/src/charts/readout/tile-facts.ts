@@ -67,6 +67,7 @@ export function tileFacts(subject: TileSubject, at: number, live: boolean): Tile
 			buffer?.columnMs ?? 0,
 		),
 		windowMs: Math.max(subject.gatheredMs ?? sensor.window_ms, subject.deliveryMs ?? 0),
+		isControl: attribute.control !== undefined,
 	};
 	const present = valueText(subject, until);
 	const age = freshnessState(freshness);

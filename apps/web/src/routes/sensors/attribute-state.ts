@@ -32,5 +32,6 @@ export function attributeState(
 		intervalMs: Math.max(attribute.interval_ms, DIRECTORY_STEP_MS),
 		// A paused device buffers nothing, so its send window does not count.
 		windowMs: sensor.paused === true ? 0 : sensor.window_ms,
+		isControl: attribute.control !== undefined,
 	});
 }

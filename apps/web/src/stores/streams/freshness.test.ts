@@ -19,6 +19,11 @@ describe("freshnessState", () => {
 		expect(freshnessState({ ...base, ageMs: 5251 })).toBe("stale");
 	});
 
+	it("keeps the unchanged state of a control live while its device is online", () => {
+		expect(freshnessState({ ...base, isControl: true, ageMs: 3_600_000 })).toBe("live");
+		expect(freshnessState({ ...base, isControl: true, online: false, ageMs: 0 })).toBe("unavailable");
+	});
+
 	it("does not treat a once-per-minute sensor as late before 120 s", () => {
 		expect(freshnessState({ ...base, intervalMs: 60_000, ageMs: 120_000 })).toBe("live");
 	});

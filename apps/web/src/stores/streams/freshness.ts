@@ -11,6 +11,8 @@ export interface Freshness {
 	intervalMs: number;
 	/** The device's batch window, in ms. */
 	windowMs: number;
+	/** Whether the signal is a control. Its device need only report changes, so its state is never late. */
+	isControl?: boolean;
 }
 
 /** Transit time allowed before a signal counts as late, in ms. */
@@ -31,7 +33,7 @@ export function freshnessState(freshness: Freshness): FreshnessState {
 	if (freshness.ageMs === undefined) return "unknown";
 	const expected = expectedMs(freshness);
 	const age = freshness.ageMs - TRANSIT_MS;
-	if (age <= 2 * expected) return "live";
+	if (freshness.isControl || age <= 2 * expected) return "live";
 	return age <= 5 * expected ? "late" : "stale";
 }
 
