@@ -28,7 +28,7 @@ export class HumFilter {
 		this.#gain = 1 / (AVERAGE_S * samplingRateHz);
 		this.#notches = HUM_HZ.map((hz) => Math.abs(hz - samplingRateHz * Math.round(hz / samplingRateHz)))
 			.filter((aliasHz) => aliasHz >= MIN_ALIAS_HZ)
-			.map((aliasHz) => ({ band: bandAround(aliasHz, samplingRateHz), power: 0, isOn: false }));
+			.map((aliasHz) => ({ band: Biquad.band(samplingRateHz, aliasHz, WIDTH_HZ), power: 0, isOn: false }));
 	}
 
 	/** Filters one sample. */
@@ -53,12 +53,4 @@ export class HumFilter {
 			notch.isOn = false;
 		}
 	}
-}
-
-/** Returns a band-pass that keeps its width up to half the sampling rate, where 50 Hz lies at 100 samples per second. */
-function bandAround(hz: number, samplingRateHz: number): Biquad {
-	const centreHz = Math.min(hz, samplingRateHz / 2 - 1e-6);
-	const angle = (2 * Math.PI * centreHz) / samplingRateHz;
-	const q = Math.sin(angle) / (2 * Math.tan((Math.PI * WIDTH_HZ) / samplingRateHz));
-	return Biquad.bandPass(samplingRateHz, centreHz, q);
 }
