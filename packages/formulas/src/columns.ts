@@ -4,9 +4,9 @@ import { BLOCK_ROWS } from "./limits.ts";
 import { Ago } from "./steps/ago.ts";
 import { Filter } from "./steps/filter.ts";
 import { Highest } from "./steps/highest.ts";
-import { Median } from "./steps/median.ts";
 import { Moments } from "./steps/moments.ts";
 import { Pointwise } from "./steps/pointwise.ts";
+import { Quantile } from "./steps/quantile.ts";
 import type { RowBuffer } from "./steps/row-buffer.ts";
 import type { Step } from "./steps/step.ts";
 import { WindowRows } from "./steps/window-rows.ts";
@@ -75,7 +75,7 @@ export class Columns {
 		const { lead } = this.#plan;
 		if (measure === "ago") return new Ago(operand, lengthMs, lead?.maxGapMs ?? Number.POSITIVE_INFINITY);
 		const rows = new WindowRows(lengthMs, lead?.rateHz ?? null);
-		if (measure === "median") return new Median(operand, rows);
+		if (typeof measure === "object") return new Quantile(operand, rows, measure.quantile);
 		if (measure === "highest") return new Highest(operand, rows);
 		return new Moments(operand, rows, measure);
 	}

@@ -5,11 +5,12 @@ import { BLOCK_ROWS, FORMULA_LIMITS } from "./limits.ts";
 /** The cost of reading one sample of an input, in steps. A step takes about 10 ns. */
 export const INPUT_STEPS = 4;
 
-/** The cost of one row of a window, and its memory with the spare capacity. A median keeps its rows in a tree. */
+/** The cost of one row of a window, and its memory with the spare capacity. A quantile keeps its rows in a tree. */
 const WINDOW = { steps: 3, bytes: 64, maxRows: FORMULA_LIMITS.lookBackSamples } as const;
-const MEDIAN = { steps: 100, bytes: 160, maxRows: FORMULA_LIMITS.medianSamples } as const;
+const QUANTILE = { steps: 100, bytes: 160, maxRows: FORMULA_LIMITS.medianSamples } as const;
 
-const costOf = ({ measure }: Node & { readonly kind: "window" }) => (measure === "median" ? MEDIAN : WINDOW);
+const costOf = ({ measure }: Node & { readonly kind: "window" }) =>
+	typeof measure === "object" ? QUANTILE : WINDOW;
 
 /** Returns the cost of one row of a plan, in steps. */
 export function stepsOf({ inputs, nodes }: Plan): number {

@@ -1,5 +1,7 @@
 export { INPUT_STEPS } from "./cost.ts";
 export type { Evaluation } from "./evaluation.ts";
+export { checkFeedback, type FeedbackInput } from "./feedback/feedback-expressions.ts";
+export { type FeedbackState, type FeedbackStatus, FeedbackTrainer } from "./feedback/feedback-trainer.ts";
 export { Formula } from "./formula.ts";
 export { FormulaError, type Span } from "./formula-error.ts";
 export { cutoffsOf } from "./language/cutoffs.ts";

@@ -17,7 +17,7 @@ export function checkWindowSizes(
 	const { fullWindows, lookBackSamples, medianSamples } = FORMULA_LIMITS;
 	let total = 0;
 	for (const window of windows) {
-		const limit = window.measure === "median" ? medianSamples : lookBackSamples;
+		const limit = typeof window.measure === "object" ? medianSamples : lookBackSamples;
 		const share = sizeOf(window) / limit;
 		if (share > 1)
 			throw new FormulaError(

@@ -41,6 +41,7 @@ export * from "./delivery.ts";
 export { isDescription } from "./description.ts";
 export * from "./directory.ts";
 export * from "./errors.ts";
+export * from "./feedback.ts";
 export * from "./frames.ts";
 export * from "./history-gap.ts";
 export { isAttributeId, isEntityId, readText, roomSensorId, UPLOADS_SUFFIX } from "./ids.ts";

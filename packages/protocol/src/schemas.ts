@@ -2,6 +2,7 @@ export * from "./schemas/attribute-schemas.ts";
 export * from "./schemas/backpressure-schema.ts";
 export * from "./schemas/column-schemas.ts";
 export * from "./schemas/control-schema.ts";
+export * from "./schemas/feedback-schema.ts";
 export * from "./schemas/join-schemas.ts";
 export * from "./schemas/measurement-schemas.ts";
 export * from "./schemas/recipe-schema.ts";

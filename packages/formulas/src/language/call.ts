@@ -89,6 +89,13 @@ export class Call {
 		);
 	}
 
+	/** Returns a constant from 0 to 1. */
+	share(index: number): number {
+		const share = this.#constant(index);
+		if (share >= 0 && share <= 1) return share;
+		throw new FormulaError(phrase`Expected a number from 0 to 1.`, this.terms[index]!.span);
+	}
+
 	#constant(index: number): number {
 		const term = this.terms[index]!;
 		const node = numberOf(term);

@@ -124,7 +124,11 @@ export const FUNCTIONS: ReadonlyMap<string, Definition> = new Map(
 		round: { parameters: ["x", "digits"], counts: [1, 2], build: round },
 		mean: windowed(mean),
 		sd: measured("sd"),
-		median: measured("median"),
+		median: measured({ quantile: 0.5 }),
+		quantile: {
+			parameters: ["x", "q", "window"],
+			build: (call) => over(call, { quantile: call.share(1) }, call.signal(0)),
+		},
 		highest: measured("highest"),
 		lowest: windowed(lowest),
 		rms: windowed((call, x) => call.graph.pointwise("sqrt", meanSquare(call, x))),

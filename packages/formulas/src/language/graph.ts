@@ -6,7 +6,7 @@ import { type Section, settlingSamples } from "../steps/butterworth.ts";
 import { applyOperator, type Operator } from "../steps/pointwise.ts";
 
 /** The functions over a window, to which the others are reduced. */
-export type Measure = "mean" | "sd" | "median" | "highest" | "ago";
+export type Measure = "mean" | "sd" | "highest" | "ago" | { readonly quantile: number };
 
 type Operation =
 	| { readonly kind: "constant"; readonly value: number }

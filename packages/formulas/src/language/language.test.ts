@@ -127,6 +127,8 @@ describe("an invalid expression", () => {
 		["[highpass(x, 1e-30)]", "more than 31 days"],
 		["1 + [mean(ago(x, 4000s), 4001s)]", "more than 2000000 samples"],
 		["[median(x, 401s)]", "more than 100000 samples"],
+		["[quantile(x, 0.9, 401s)]", "more than 100000 samples"],
+		["quantile(x, [40], 1s)", "from 0 to 1"],
 		["mean(x, 2h) + sd(x, 2h) + rms(x, 2h) + ago(x, 2h) + [lowest(x, 2h)]", "too many samples together"],
 		[`${"(".repeat(64)}[(]x${")".repeat(65)}`, "at most 64 levels"],
 		[`${"-".repeat(64)}[-]x`, "at most 64 levels"],

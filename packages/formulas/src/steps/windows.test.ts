@@ -18,15 +18,17 @@ const MEASURES: Record<string, (pieces: Piece[]) => number> = {
 		const centre = mean(pieces);
 		return Math.sqrt(mean(pieces, (value) => (value - centre) ** 2));
 	},
-	median(pieces) {
-		let rest = weightOf(pieces) / 2;
-		for (const { value, weight } of pieces.toSorted((a, b) => a.value - b.value)) {
-			rest -= weight;
-			if (rest <= 0) return value;
-		}
-		return Number.NaN;
-	},
+	median: (pieces) => quantile(pieces, 0.5),
 };
+
+function quantile(pieces: Piece[], share: number): number {
+	let rest = weightOf(pieces) * share;
+	for (const { value, weight } of pieces.toSorted((a, b) => a.value - b.value)) {
+		rest -= weight;
+		if (weight > 0 && rest <= 1e-6) return value;
+	}
+	return Number.NaN;
+}
 
 /** Returns the known values in the window of a row, each with its weight in ms. */
 function piecesOf(rows: Row[], at: number, lengthMs: number, rateHz?: number | null): Piece[] {
@@ -46,6 +48,20 @@ describe.each([
 	["with a leading input", randomWaveform, [50, 130, 1_000, 2_500]],
 	["without a leading input", randomReadings, [300, 4_000, 20_000, 90_000]],
 ])("a window %s", (_, randomInput, lengths) => {
+	it.each([0, 0.1, 0.4, 1])("equals a plain computation of the quantile %s", (share) =>
+		withSeed((rng) => {
+			const lengthMs = rng.pick(lengths);
+			const input = { ...randomInput(rng, "x"), hidden: [] };
+			const call = `quantile(x, ${share}, ${lengthMs}ms)`;
+			const rows = evaluate(`if(1, x, ${call})`, [input]);
+			const expected = rows.map(([time], at) => {
+				const pieces = piecesOf(rows, at, lengthMs, input.rateHz);
+				return [time, weightOf(pieces) < lengthMs / 2 ? Number.NaN : quantile(pieces, share)];
+			});
+			expect(evaluate(call, [input])).toEqual(expected);
+		}),
+	);
+
 	it.each([...Object.keys(MEASURES), "ago"])("equals a plain computation of %s", (measure) =>
 		withSeed((rng) => {
 			for (const lengthMs of lengths) {

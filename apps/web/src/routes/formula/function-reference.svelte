@@ -10,7 +10,7 @@
 		<dt>Each sample</dt>
 		<dd><code>if(condition, then, else) abs sqrt exp ln log10 min max round sin cos atan2</code></dd>
 		<dt>Time windows</dt>
-		<dd><code>mean(x, 5min) sd median lowest highest rms</code></dd>
+		<dd><code>mean(x, 5min) sd median lowest highest rms quantile(x, 0.9, 1h)</code></dd>
 		<dt>Earlier value</dt>
 		<dd><code>ago(x, 5min)</code></dd>
 		<dt>Change per second</dt>

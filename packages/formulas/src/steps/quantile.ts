@@ -2,17 +2,19 @@ import type { Step } from "./step.ts";
 import { WeightedValues } from "./weighted-values.ts";
 import { WEIGHT_TOLERANCE, type WindowRows } from "./window-rows.ts";
 
-/** Computes the weighted median of a window, and the lower of two middle values, in logarithmic time per row. */
-export class Median implements Step {
+/** Computes a weighted quantile of a window, and the lower of two adjacent values, in logarithmic time per row. */
+export class Quantile implements Step {
 	readonly rows: WindowRows;
 	readonly #operand: Float64Array;
+	readonly #share: number;
 	readonly #inner = new WeightedValues();
 	/** Number of rows from the first inner row of the latest window to the end of its block. */
 	#keptRows = 0;
 
-	constructor(operand: Float64Array, rows: WindowRows) {
+	constructor(operand: Float64Array, rows: WindowRows, share: number) {
 		this.rows = rows;
 		this.#operand = operand;
+		this.#share = share;
 	}
 
 	run(blockTimes: Float64Array, count: number, out: Float64Array): void {
@@ -25,8 +27,9 @@ export class Median implements Step {
 			const newest = blockStart + row + ownRows - 1;
 			if (newest >= first) inner.add(values[newest]!, weights[newest]!);
 			for (; first < firsts[row]!; first++) inner.remove(values[first]!, weights[first]!);
-			const half = totalWeights[row]! / 2 - WEIGHT_TOLERANCE;
-			out[row] = half > 0 ? this.#valueAt(half, first - 1, edgeWeights[row]!) : Number.NaN;
+			const total = totalWeights[row]!;
+			const weight = Math.max(Number.MIN_VALUE, total * this.#share - WEIGHT_TOLERANCE);
+			out[row] = total > 0 ? this.#valueAt(weight, first - 1, edgeWeights[row]!) : Number.NaN;
 		}
 		this.#keptRows = blockStart + count - first;
 	}
