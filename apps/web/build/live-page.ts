@@ -1,9 +1,9 @@
 import path from "node:path";
 import { build, type Plugin, type PluginOption, type Rolldown } from "vite";
 
-/** The parts of the viewer that a wall display never renders. */
+/** The parts of the viewer that a wall display never renders, and the marks of bad channels, which need reads that a link lacks. */
 const CONTROLS =
-	/\/features\/viewer\/(.*\/)?(clock-offer|event-list|lane-handle|lane-menu|side-panel|time-bar)\.svelte$/;
+	/\/features\/viewer\/(.*\/)?(clock-offer|event-list|lane-handle|lane-menu|lane-quality|side-panel|time-bar)\.svelte$/;
 
 const omitControls: Plugin = {
 	name: "omit-controls",

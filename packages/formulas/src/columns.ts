@@ -2,6 +2,7 @@ import type { Plan } from "./language/compile.ts";
 import type { Node } from "./language/graph.ts";
 import { BLOCK_ROWS } from "./limits.ts";
 import { Ago } from "./steps/ago.ts";
+import { Fault } from "./steps/fault.ts";
 import { Filter } from "./steps/filter.ts";
 import { Highest } from "./steps/highest.ts";
 import { Moments } from "./steps/moments.ts";
@@ -62,9 +63,10 @@ export class Columns {
 		return out;
 	}
 
-	#stepOf(node: Node & { readonly kind: "pointwise" | "filter" | "window" }): Step {
+	#stepOf(node: Node & { readonly kind: "pointwise" | "fault" | "filter" | "window" }): Step {
 		const operands = node.operands.map((operand) => this.#columns.get(operand)!);
 		if (node.kind === "pointwise") return new Pointwise(node.operator, operands);
+		if (node.kind === "fault") return new Fault(operands[0]!, node.rateHz);
 		if (node.kind === "filter") return new Filter(operands[0]!, node.sections, this.#plan.lead!.maxGapMs);
 		const step = this.#windowOf(node, operands[0]!);
 		this.#windows.set(node, step.rows);

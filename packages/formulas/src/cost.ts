@@ -5,6 +5,9 @@ import { BLOCK_ROWS, FORMULA_LIMITS } from "./limits.ts";
 /** The cost of reading one sample of an input, in steps. A step takes about 10 ns. */
 export const INPUT_STEPS = 4;
 
+/** The cost of judging one sample: three filters and a summary. */
+const FAULT_STEPS = 6;
+
 /** The cost of one row of a window, and its memory with the spare capacity. A quantile keeps its rows in a tree. */
 const WINDOW = { steps: 3, bytes: 64, maxRows: FORMULA_LIMITS.lookBackSamples } as const;
 const QUANTILE = { steps: 100, bytes: 160, maxRows: FORMULA_LIMITS.medianSamples } as const;
@@ -17,6 +20,7 @@ export function stepsOf({ inputs, nodes }: Plan): number {
 	let steps = INPUT_STEPS * inputs.length;
 	for (const node of nodes)
 		if (node.kind === "pointwise") steps += 1;
+		else if (node.kind === "fault") steps += FAULT_STEPS;
 		else if (node.kind === "filter") steps += node.sections.length;
 		else if (node.kind === "window") steps += costOf(node).steps;
 	return steps;

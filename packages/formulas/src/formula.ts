@@ -3,6 +3,7 @@ import { bytesOf, stepsOf } from "./cost.ts";
 import { Evaluation } from "./evaluation.ts";
 import { FormulaError } from "./formula-error.ts";
 import { type FormulaInput, indexOfInput, maxGapMsOf } from "./formula-input.ts";
+import { gainOf } from "./gain.ts";
 import { compile, type Plan } from "./language/compile.ts";
 import { FORMULA_LIMITS } from "./limits.ts";
 
@@ -61,6 +62,11 @@ export class Formula {
 	/** Returns the approximate memory of an evaluation in bytes, at the inputs' stated rates or at a higher one in Hz. */
 	bytesAt(rateHz: number): number {
 		return bytesOf(this.#plan, rateHz);
+	}
+
+	/** Returns the share of an input's amplitude at a frequency that passes the expression's filters. */
+	gainAt(hz: number): number {
+		return gainOf(this.#plan, hz);
 	}
 
 	/** Starts an evaluation that omits the results before `fromMs`, which belong to the look-back. */

@@ -10,3 +10,4 @@ export { parse as parseExpression } from "./language/parse.ts";
 export { FORMULA_LIMITS } from "./limits.ts";
 export { type InputSource, readFormula } from "./read-formula.ts";
 export type { Block, Samples, TimeRange } from "./samples.ts";
+export { FAULT_CODES } from "./steps/fault.ts";

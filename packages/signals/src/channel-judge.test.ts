@@ -41,6 +41,13 @@ it("reports a channel within half a second after it reaches a rail, and recovers
 	expect(verdicts(signal, { fromS: 7 })).toEqual(["good"]);
 });
 
+it("does not mistake a spike for hum, wherever it falls in a step", () => {
+	for (let index = 3 * 128; index < 3.25 * 128; index++)
+		expect(verdicts((s) => (s === index / 128 ? 700_000 : eeg(s)), { rateHz: 128, toS: 6 })).toEqual([
+			"good",
+		]);
+});
+
 it("has no verdict for a second after a gap", () => {
 	const judge = new ChannelJudge(100);
 	const push = (fromMs: number, toMs: number): unknown => {

@@ -19,6 +19,9 @@ const HUM_WIDTH_HZ = 4;
 /** Power below this frequency is the electrodes' offset and drift, in Hz. */
 const DRIFT_HZ = 1;
 
+/** A larger value could make the filters' state infinite, from which they never recover. */
+const MAX_VALUE = 1e100;
+
 /** Summary of the samples of one step. */
 class Step {
 	count = 0;
@@ -35,11 +38,13 @@ class Step {
  * Judges the raw samples of one EEG, EMG or ECG channel: four times a second, over the last second.
  *
  * Every rule compares the signal with itself, so the unit and the gain do not matter. The steps are aligned to the
- * samples' clock, so a live signal and its recording get the same verdicts.
+ * samples' clock, so the verdicts do not depend on the batches or on the range that is read.
  */
 export class ChannelJudge {
 	/** Time that a verdict covers, in ms. */
 	static readonly WINDOW_MS = WINDOW_STEPS * STEP_MS;
+	/** Time after which the verdicts no longer depend on where the judge has started, in ms. */
+	static readonly SETTLING_MS = 5_000;
 	/** Below this sampling rate, a window has too few samples, and the judge reports no fault. In Hz. */
 	static readonly MIN_RATE_HZ = 40;
 
@@ -65,14 +70,19 @@ export class ChannelJudge {
 		return this.#fault;
 	}
 
+	/** Whether a whole window has been judged since the start or the last gap. */
+	get hasVerdict(): boolean {
+		return this.#steps.length === WINDOW_STEPS;
+	}
+
 	/** The mains frequency while the fault is `hum`. */
 	get humHz(): number | undefined {
 		return this.#humHz;
 	}
 
-	/** Adds a sample, in order of time, and returns {@link fault}. A value that is not finite is ignored. */
+	/** Adds a sample, in order of time, and returns {@link fault}. An unknown or huge value is ignored. */
 	push(timeMs: number, value: number): ChannelFault | undefined {
-		if (this.#drift === undefined || !Number.isFinite(value)) return this.#fault;
+		if (this.#drift === undefined || !(Math.abs(value) <= MAX_VALUE)) return this.#fault;
 		const stepIndex = Math.floor(timeMs / STEP_MS);
 		if (stepIndex === this.#stepIndex + 1) this.#finishStep();
 		else if (stepIndex !== this.#stepIndex) this.#restart(value);
@@ -107,7 +117,7 @@ export class ChannelJudge {
 		const steps = this.#steps;
 		if (steps.push(this.#step) > WINDOW_STEPS) steps.shift();
 		this.#step = new Step();
-		if (steps.length < WINDOW_STEPS) return;
+		if (!this.hasVerdict) return;
 		const stuck = findStuck(steps);
 		this.#humHz = stuck === undefined ? findHumHz(steps) : undefined;
 		this.#fault = this.#humHz === undefined ? stuck : "hum";
@@ -130,7 +140,10 @@ function findStuck(steps: readonly Step[]): "railed" | "flat" | undefined {
 	return max - min >= RAILED_LEVELS * smallestChange ? "railed" : undefined;
 }
 
+/** Hum is steady, so the step with the least counts. After a spike, the band only rings for a moment. */
 function findHumHz(steps: readonly Step[]): number | undefined {
-	const limit = HUM_SHARE * sumOf(steps, (step) => step.energy);
-	return MAINS_HZ.find((_, band) => sumOf(steps, (step) => step.humEnergy[band]!) > limit);
+	const power = sumOf(steps, (step) => step.energy) / sumOf(steps, (step) => step.count);
+	return MAINS_HZ.find((_, band) =>
+		steps.every((step) => step.humEnergy[band]! / step.count > HUM_SHARE * power),
+	);
 }

@@ -141,6 +141,7 @@ export const FUNCTIONS: ReadonlyMap<string, Definition> = new Map(
 			counts: [3, 4],
 			build: (call) => bandpass(call, call.order(3, DEFAULT_BAND_ORDER)),
 		},
+		fault: { parameters: ["x"], build: (call) => call.graph.fault(call.signal(0), call.rateHz, call.span) },
 		notch: { parameters: ["x", "hz"], build: notch },
 		bandpower: {
 			parameters: ["x", "low", "high", "window"],

@@ -1,4 +1,5 @@
 import { DAY_MS, MINUTE_MS, phrase, turnOf } from "@sensocto/protocol";
+import { ChannelJudge } from "@sensocto/signals";
 import { FormulaError, type Span } from "../formula-error.ts";
 import type { Lead } from "../formula-input.ts";
 import { FORMULA_LIMITS } from "../limits.ts";
@@ -12,6 +13,7 @@ type Operation =
 	| { readonly kind: "constant"; readonly value: number }
 	| { readonly kind: "input"; readonly index: number }
 	| { readonly kind: "pointwise"; readonly operator: Operator }
+	| { readonly kind: "fault"; readonly rateHz: number }
 	| { readonly kind: "filter"; readonly sections: readonly Section[] }
 	| { readonly kind: "window"; readonly measure: Measure; readonly lengthMs: number };
 
@@ -88,6 +90,14 @@ export class Graph {
 		// A product is many times faster than a power.
 		if (operator === "^" && values[1] === 2) return this.pointwise("*", operands[0]!, operands[0]!);
 		return this.#add({ kind: "pointwise", operator }, operands);
+	}
+
+	fault(operand: Node, rateHz: number, span: Span): Node {
+		return this.#add({ kind: "fault", rateHz }, [operand], {
+			ms: ChannelJudge.SETTLING_MS,
+			marginMs: 0,
+			span,
+		});
 	}
 
 	filter(operand: Node, sections: readonly Section[], span: Span): Node {

@@ -63,6 +63,8 @@ export interface Subjects {
 	readonly stepsMs?: readonly number[];
 	/** An expression in `x` for the history. */
 	readonly filter: string;
+	/** Further expressions, whose results are no markers. */
+	readonly otherFilters?: readonly string[];
 }
 
 /** Returns the sensors in an order that changes with the step, so that each of them is paired with every other in turn. */
@@ -149,7 +151,7 @@ function candidates(subjects: Subjects): Record<string, readonly unknown[]> {
 		...all(HISTORY, [
 			{},
 			{ ...forPlots, max_points: 4 },
-			{ ...forPlots, filter: subjects.filter },
+			...[subjects.filter, ...(subjects.otherFilters ?? [])].map((filter) => ({ ...forPlots, filter })),
 			{ ...forPlots, changes: true },
 			{ ...forPlots, clock: "server" },
 			...instants,

@@ -296,6 +296,7 @@ export class TwinRun {
 			to: this.now + 600_000,
 			instants: [Math.round((this.#startMs + this.now) / 2), this.now],
 			filter: "mean(x, 30s)",
+			otherFilters: ["fault(x)"],
 		};
 		const attributes = [...new Set([...own, ...SECRET_SIGNALS])].sort();
 		const ofSignals = this.#routes.filter(({ url }) => url.includes(":attribute"));

@@ -19,6 +19,8 @@
 		<dd>
 			<code>lowpass(x, 30) highpass(x, 0.5) bandpass(x, 8, 12) notch(x, 50) bandpower(x, 8, 12, 2s)</code>
 		</dd>
+		<dt>Channel quality</dt>
+		<dd><code>fault(x)</code></dd>
 		<dt>Constants and durations</dt>
 		<dd><code>pi on off unknown 200ms 2s 5min 3h 7d</code></dd>
 		<dt>An input in a unit</dt>

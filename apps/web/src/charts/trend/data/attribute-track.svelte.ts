@@ -119,6 +119,11 @@ export class AttributeTrack {
 		return this.#source.filter !== null;
 	}
 
+	/** The sampling rate with which the server has applied the filter. */
+	get filterRateHz(): number | null | undefined {
+		return this.#pieces[0]?.response?.filter?.rate_hz;
+	}
+
 	/** Whether the first history request is still in flight. */
 	get loading(): boolean {
 		return !this.#isSharp && this.#pieces.length === 0;

@@ -17,6 +17,7 @@ import EventRow from "../events/event-row.svelte";
 import { eventAt } from "../events/event-search.ts";
 import FilterTag from "../filter/filter-tag.svelte";
 import LaneMenu from "../menu/lane-menu.svelte";
+import LaneQuality from "../quality/lane-quality.svelte";
 import { isCard, withFilter } from "../view/view.ts";
 import { hasFigure, type ViewerSignal } from "../view/viewer-signals.ts";
 import type { ViewerState } from "../viewer-state.svelte.ts";
@@ -193,6 +194,9 @@ function reveal(element: HTMLElement): void {
 	{/if}
 	{#if isCard(first.kind)}
 		<CardContent {viewer} {lane} {signals} />
+		{#if isDrawn}
+			<LaneQuality {viewer} {signals} hasPlot={false} />
+		{/if}
 	{:else if isControlCard}
 		<!-- The control follows below. -->
 	{:else if signals.length === 1 && (isFigure || kind === "structure")}

@@ -7,6 +7,7 @@ import { toShown } from "../../../text/shown-unit.ts";
 import { word } from "../../../text/word.ts";
 import OnDemand from "../../../ui/on-demand.svelte";
 import { alarmLines } from "../cards/card-reading.ts";
+import LaneQuality from "../quality/lane-quality.svelte";
 import type { ViewerState } from "../viewer-state.svelte.ts";
 import { groupKey, type LaneLine, type LanePlot, readingDecimals } from "./lane-plots.ts";
 import LaneRow from "./lane-row.svelte";
@@ -153,6 +154,9 @@ function step(timeMs: number, direction: 1 | -1): number | undefined {
 			/>
 		{/if}
 	</PlotSurface>
+	{#if isDrawn}
+		<LaneQuality {viewer} signals={[...new Set(plot.lines.map((line) => line.signal))]} hasPlot />
+	{/if}
 	{#if isScalable}
 		<ValueAxisGrip bind:factor={gripFactor} commit={scale} />
 	{/if}
