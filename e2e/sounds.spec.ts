@@ -42,6 +42,7 @@ for (const [chime, lengthS] of [
 	["fell", 1.52],
 	["lost", 0.55],
 	["returned", 0.5],
+	["reward", 0.6],
 ] as const)
 	test(`the chime "${chime}" starts on time, and dies away without a click`, async () => {
 		const { click, envelope } = await renderChime(chime);
@@ -151,3 +152,63 @@ for (const sound of SOUNDS) {
 			expect(peak(envelope, from, from + 1), `from ${from} s`).toBeGreaterThan(SILENT);
 	});
 }
+
+test.describe("a feedback", () => {
+	/** The seconds at which each part ends, and its value. Above 100 is an artifact. */
+	const PARTS = [
+		[32, 10],
+		[35, 10.1],
+		[37, 10.3],
+		[39, 9.9],
+		[41, 200],
+		[44, null],
+		[47, 10.3],
+	] as const;
+	const values = Array.from({ length: 4_700 }, (_, index) => PARTS.find(([endS]) => index < 100 * endS)![1]);
+	const render = (outputs: ("tone" | "chime")[], end: "stopped" | "frozen") => {
+		const feedback = {
+			signal_type: "numeric",
+			expression: "x",
+			direction: "up",
+			inhibit: "x > 10 * baseline(x)",
+			outputs,
+		} as const;
+		return page.evaluate((each) => window.renderer.renderFeedback(...each), [
+			feedback,
+			{ rateHz: 100, values },
+			end,
+		] as Parameters<typeof renderer.renderFeedback>);
+	};
+
+	test("has a tone that differs for a reward, a miss, an artifact and a gap, and is heard for the time on target", async () => {
+		const { crossings, envelope, onTargetMs } = await render(["tone"], "stopped");
+		const hz = (from: number) => sum(between(crossings, from, from + 1)) / 2;
+		expect(peak(envelope, 0, 30)).toBe(0);
+		expect(peak(envelope, 30, 30.2)).toBeGreaterThan(0.1);
+		expect(peak(envelope, 32.05, 32.1)).toBeGreaterThan(0.1);
+		expect(hz(36) / hz(34)).toBeGreaterThan(1.2);
+		expect(peak(envelope, 37.2, 39)).toBeCloseTo(0.02, 2);
+		expect(hz(38)).toBeLessThan(hz(34));
+		expect(peak(envelope, 39.2, 41.7)).toBeLessThan(SILENT);
+		expect(peak(envelope, 42.5, 44)).toBeGreaterThan(0.01);
+		expect(hz(43)).toBeGreaterThan(2 * hz(36));
+		const heardMs = 10 * between(envelope, 31, 47).filter((level) => level > 0.07).length;
+		expect(Math.abs(heardMs - onTargetMs)).toBeLessThan(100);
+		expect(peak(envelope, 47.35, 51)).toBe(0);
+	});
+
+	test("chimes once a second while it rewards", async () => {
+		const { envelope } = await render(["chime"], "stopped");
+		const strokes = envelope.flatMap((level, index) =>
+			index > 3_150 && level > 0.08 && peak(envelope, index / 100 - 0.2, index / 100) <= 0.08 ? index : [],
+		);
+		expect(strokes.map((index) => Math.floor(index / 100))).toEqual([32, 33, 34, 35, 36, 44, 45, 46]);
+		expect(peak(envelope, 47.35, 51)).toBe(0);
+	});
+
+	test("falls silent in a frozen tab", async () => {
+		const { envelope } = await render(["tone"], "frozen");
+		expect(peak(envelope, 47, 48)).toBeGreaterThan(0.1);
+		expect(peak(envelope, 48.7, 51)).toBeLessThan(SILENT);
+	});
+});

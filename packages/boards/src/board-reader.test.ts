@@ -33,6 +33,17 @@ function read(chunks: readonly (string | Uint8Array)[], stepMs = 500, reader = n
 
 const stepsOf = (times: number[]) => times.slice(1).map((time, n) => time - times[n]!);
 
+it("returns each number on arrival, as its later sample has it", () => {
+	const reader = new BoardReader();
+	reader.useRecipe({ version: 1, columns: { A0: { factor: 0.5 } } });
+	const outputs = lines(100, (n) => `A0:${n}`).map((line, n) => reader.read(encode(line), T0 + 20 * n));
+	expect(outputs.at(-1)).toMatchObject({ arrivals: [{ field: "A0", value: 49.5 }], samples: [] });
+	const { samples } = reader.interrupt(T0 + 2_000);
+	expect(outputs.flatMap(({ arrivals }) => arrivals.map(({ value }) => value))).toEqual(
+		samples.map(({ value }) => value),
+	);
+});
+
 it("returns the report of a command without the usual wait, and keeps its times in order", () => {
 	const reader = new BoardReader();
 	const print = (n: number, led: number) =>

@@ -40,6 +40,8 @@ export interface BoardOutput {
 	/** Every line, without control characters. A message is a line that has added no value to a signal. */
 	readonly lines: { readonly text: string; readonly isMessage: boolean }[];
 	readonly samples: BoardSample[];
+	/** The numbers that have just been read, in the recipe's scale. They follow as samples once their times are settled. */
+	readonly arrivals: { readonly field: string; readonly value: number }[];
 	/** Each problem is reported once, until the input is interrupted. */
 	readonly problems: BoardProblem[];
 	/** Whether a signal was found or corrected. */
@@ -66,7 +68,13 @@ interface Moment {
 const tickOf = (stampMs: number, clock: BoardClock, arrivalMs: number): Tick =>
 	isStatedDate(stampMs) ? { timeMs: () => stampMs, isDate: true } : clock.read(stampMs, 1, arrivalMs);
 
-const emptyOutput = (): BoardOutput => ({ lines: [], samples: [], problems: [], hasNewSignals: false });
+const emptyOutput = (): BoardOutput => ({
+	lines: [],
+	samples: [],
+	arrivals: [],
+	problems: [],
+	hasNewSignals: false,
+});
 
 /**
  * Reads the text that a board prints. It has no timers, and the result does not depend on how bytes that arrive together
@@ -193,6 +201,11 @@ export class BoardReader {
 			}
 			const tick = stampMs === undefined ? moment.tick : tickOf(stampMs, signal.clock, moment.arrivalMs);
 			signal.timer.add(value, moment.arrivalMs, tick);
+			if (typeof value === "number")
+				this.#output.arrivals.push({
+					field,
+					value: applyColumn(this.#columns.columnOf(field)).number(value),
+				});
 			const isReport = value !== signal.last || value === this.#expected.get(field);
 			if (isReport && this.#expected.delete(field)) this.#urgent.add(field);
 			signal.last = value;

@@ -2,7 +2,7 @@ version: 1
 seed: 2024
 title: Demo
 description: >-
-  A recorded ECG at 360 Hz, five people who breathe together, a walk and a recorded walk on the map, a weather
+  A recorded ECG at 360 Hz, five people who breathe together, one with an EEG, a walk and a recorded walk on the map, a weather
   station, and a greenhouse that you can control. One device runs low on battery.
 groups:
   - { id: circle, rate: 7, coupling: 13 }
@@ -77,6 +77,15 @@ connectors:
         attributes:
           - type: respiration
           - type: spo2
+  - id: demo-amplifier
+    name: Amplifier
+    sensors:
+      - id: demo-eeg
+        name: Person with EEG
+        type: eeg
+        attributes:
+          - { id: O1, type: eeg }
+          - { id: eyes, type: structured, generator: eeg_eyes }
   - id: demo-outdoors
     name: Outdoors
     sensors:

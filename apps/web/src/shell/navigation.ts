@@ -77,6 +77,7 @@ const PART_OF: Partial<Record<PageName, PageName>> = {
 	view: "home",
 	"new-dashboard": "sensors",
 	statistics: "sensors",
+	train: "sensors",
 	formula: "formulas",
 	messages: "sensors",
 	board: "sensors",

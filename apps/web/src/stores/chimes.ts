@@ -14,6 +14,7 @@ export const CHIMES = {
 	rose: arpeggio([784, 988, 1_175]),
 	fell: arpeggio([1_175, 988, 784]),
 	lost: [bell(660, 0, 0.3, 0.15), bell(660, 0.25, 0.3, 0.15)],
+	reward: [bell(1_047, 0, 0.6, 0.12), bell(1_568, 0, 0.4, 0.04)],
 	returned: [bell(880, 0, 0.5, 0.15)],
 } as const satisfies Record<string, readonly Note[]>;
 

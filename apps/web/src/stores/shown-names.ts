@@ -15,6 +15,8 @@ const BUILT_IN: ReadonlySet<string> = new Set([
 	"Replay",
 	"Phone in the hand",
 	"Breathing circle",
+	"Amplifier",
+	"Person with EEG",
 	"Outdoors",
 	"Walker",
 	"Weather station",

@@ -17,7 +17,7 @@ interface ScreenDependencies {
 }
 
 /** A feature that keeps the screen on. */
-type ScreenUser = "call" | "sensor" | "session" | "wall";
+type ScreenUser = "call" | "feedback" | "sensor" | "session" | "wall";
 
 /**
  * Holds a screen wake lock while a feature needs it. Browsers release the lock when the tab is hidden, and WebKit

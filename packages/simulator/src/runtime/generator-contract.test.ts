@@ -29,6 +29,7 @@ const NEEDED: Partial<Record<GeneratorName, object>> = {
 const TYPES: Partial<Record<GeneratorName, string>> = {
 	recording: "ecg",
 	track: "geolocation",
+	eeg_eyes: "structured",
 	greenhouse_temperature: "temperature",
 	greenhouse_humidity: "humidity",
 	greenhouse_fan: "structured",

@@ -1,6 +1,7 @@
 import { BatteryGenerator, readBatteryState } from "../generators/battery-generator.ts";
 import { ButtonGenerator } from "../generators/button-generator.ts";
 import { EcgGenerator } from "../generators/ecg-generator.ts";
+import { EegEyesGenerator, EegGenerator } from "../generators/eeg-generator.ts";
 import { EYE_VIEWS, EyeGenerator, type EyeView } from "../generators/eye-generator.ts";
 import { GasGenerator } from "../generators/gas-generator.ts";
 import type { Generator } from "../generators/generator.ts";
@@ -80,6 +81,8 @@ function views<View extends string, Params>(
 /** Factories by generator name. */
 export const GENERATOR_FACTORIES: { readonly [Name in GeneratorName]: GeneratorFactory<Name> } = {
 	ecg: (params, { seed, subject }) => new EcgGenerator(subject.person, seed, params),
+	eeg: (_, { seed, subject }) => new EegGenerator(subject.seed, seed),
+	eeg_eyes: (_, { subject }) => new EegEyesGenerator(subject.seed),
 	heartrate: (_, { subject }) => new HeartRateGenerator(subject.person),
 	rr: (_, { subject }) => new RrGenerator(subject.person),
 	hrv: (params, { subject }) => new HrvGenerator(subject.person, params),

@@ -1,4 +1,5 @@
 <script lang="ts">
+import type { Snippet } from "svelte";
 import { significantText } from "../../text/number-text.ts";
 import type { ValueRange } from "../trend/data/settled-range.ts";
 import DisplayBox from "./display-box.svelte";
@@ -7,8 +8,14 @@ import ReadingNumber from "./reading-number.svelte";
 import ReadingStatus from "./reading-status.svelte";
 import ScaleHint from "./scale-hint.svelte";
 
+interface Props extends NumberProps {
+	scale: ValueRange;
+	/** Positioned within the bar, such as a feedback's target. */
+	overlay?: Snippet;
+}
+
 /** A number above a bar that fills along its scale. */
-const { reading, scale, token = "--s1", alarms = [] }: NumberProps & { scale: ValueRange } = $props();
+const { reading, scale, token = "--s1", alarms = [], overlay }: Props = $props();
 
 const filled = $derived(filledPart(reading, scale));
 const lines = $derived(alarms.filter(({ value }) => value >= scale[0] && value <= scale[1]));
@@ -19,7 +26,7 @@ const lines = $derived(alarms.filter(({ value }) => value >= scale[0] && value <
 		<ReadingNumber {reading} {alarms} />
 		<ReadingStatus {reading} {alarms} />
 	</div>
-	<div aria-hidden="true">
+	<div>
 		<div class="track">
 			{#if filled}
 				<div
@@ -32,8 +39,9 @@ const lines = $derived(alarms.filter(({ value }) => value >= scale[0] && value <
 			{#each lines as { value }, index (index)}
 				<div class="alarm" style:left="{100 * shareOf(value, scale)}%" data-testid="alarm-line"></div>
 			{/each}
+			{@render overlay?.()}
 		</div>
-		<p class="limits">
+		<p class="limits" aria-hidden="true">
 			<span>{significantText(scale[0])}</span>
 			<span>{significantText(scale[1])}</span>
 		</p>

@@ -1,5 +1,6 @@
 import { BAUD_RATES, BaudSearch, type BoardOutput, type BoardSignal, BoardStream } from "@sensocto/boards";
 import { ApiError } from "../../api/api-error.ts";
+import { boardNow } from "../../stores/board-now.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
 import type { BluetoothDevice } from "../sensing/belt/bluetooth.ts";
 import { BluetoothLink } from "./bluetooth-link.ts";
@@ -92,6 +93,7 @@ export class BoardConnection {
 	async close(): Promise<void> {
 		clearInterval(this.#timer);
 		this.#closing.resolve();
+		boardNow.board = undefined;
 		await this.#link?.close();
 		await this.#stream.close();
 		await this.#release();
@@ -158,7 +160,8 @@ export class BoardConnection {
 		}
 	}
 
-	#take({ hasNewSignals, lines, problems, samples }: BoardOutput): void {
+	#take({ arrivals, hasNewSignals, lines, problems, samples }: BoardOutput): void {
+		if (arrivals.length > 0) boardNow.arrivals.emit(arrivals);
 		// A hidden tab may refresh only once per minute.
 		this.#newLines = this.#newLines.concat(lines).slice(-MAX_LINES);
 		this.#newMessages = this.#newMessages.concat(lines.filter((line) => line.isMessage)).slice(-MAX_LINES);
@@ -175,6 +178,9 @@ export class BoardConnection {
 			this.lines = [...this.lines, ...this.#newLines.splice(0)].slice(-MAX_LINES);
 		if (this.#newMessages.length > 0)
 			this.messages = [...this.messages, ...this.#newMessages.splice(0)].slice(-MAX_LINES);
+		// The measured rates change without a new signal.
+		if (this.sensorId !== undefined)
+			boardNow.board = { sensorId: this.sensorId, signals: this.#stream.signals };
 		this.baudRate = this.#search.rate;
 		this.isSearching = this.#search.isSearching;
 		const others = [...this.#problems].filter((code) => !NOISE.includes(code));

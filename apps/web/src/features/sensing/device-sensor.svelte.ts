@@ -20,6 +20,7 @@ import { ownSensorId, remember, remembered } from "./remembered.ts";
 import type { Sensing, SourceId, SourceView } from "./sensing.ts";
 import { sendOwnBacklogs } from "./sharing/own-backlogs.ts";
 import { SensorShare } from "./sharing/sensor-share.ts";
+import type { SharedAttribute } from "./sharing/shared-attributes.ts";
 import { MotionAccess } from "./sources/motion-access.ts";
 import type { SensingNavigator } from "./this-device.ts";
 
@@ -187,6 +188,11 @@ class DeviceSensor {
 	firstBuffer(id: SourceId, attributes: readonly string[]): StreamBuffer | undefined {
 		const { buffers } = this.view(id);
 		return attributes.flatMap((name) => buffers.find(({ attributeId }) => attributeId === name) ?? [])[0];
+	}
+
+	/** Returns the type, rate and unit of an attribute that a source measures. */
+	describe(attributeId: string): ReturnType<SensorShare["describe"]> {
+		return this.#share.describe(attributeId as SharedAttribute);
 	}
 
 	/** Passes on what the body sources measure, without sharing it. Returns a function that stops. */

@@ -13,7 +13,16 @@ type InNavigation = (typeof SECTIONS)[number]["tabs"][number]["page"];
 
 /** The pages about one thing. The search finds that thing, or the page that lists it. */
 type WithId =
-	"person" | "practice" | "report" | "room" | "room-settings" | "sensor" | "session" | "statistics" | "view";
+	| "person"
+	| "practice"
+	| "report"
+	| "room"
+	| "room-settings"
+	| "sensor"
+	| "session"
+	| "statistics"
+	| "train"
+	| "view";
 
 /** The type makes a new page an error until the navigation or the search has it. */
 export const OTHER_PAGES: Readonly<Record<Exclude<PageName, PublicPage | InNavigation | WithId>, OtherPage>> =

@@ -30,6 +30,7 @@ export const HELP_OF_PAGE: Partial<Record<PageName, string>> = {
 	statistics: "statistics",
 	sessions: "sessions#sessions",
 	settings: "web-ui#preferences",
+	train: "feedback",
 	view: "viewer#keeping-a-view",
 };
 

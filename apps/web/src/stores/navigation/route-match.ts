@@ -5,6 +5,7 @@ export type PageName =
 	| ("my-data" | "compare" | "recordings" | "messages" | "playground" | "realitykit" | "iroh-gossip")
 	| ("alarms" | "conditions" | "help" | "people" | "progress" | "report" | "session" | "sessions")
 	| ("board" | "other-device" | "practice" | "statistics" | "formulas" | "formula" | "view" | "new-dashboard")
+	| "train"
 	| PublicPage;
 
 /** Pages for users who are not signed in. */
@@ -52,6 +53,7 @@ const ROUTES: readonly { pattern: string; page: PageName }[] = [
 	{ pattern: "/messages", page: "messages" },
 	{ pattern: "/sensors/:id", page: "sensor" },
 	{ pattern: "/sensors/:id/statistics/:attribute", page: "statistics" },
+	{ pattern: "/sensors/:id/train/:attribute", page: "train" },
 	{ pattern: "/rooms", page: "rooms" },
 	{ pattern: "/rooms/new", page: "new-room" },
 	{ pattern: "/rooms/join", page: "join-ticket" },

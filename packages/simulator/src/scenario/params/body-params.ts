@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { slowValue } from "./slow-value.ts";
 
-/** Parameters of the cardiac and respiratory generators. */
+/** Parameters of the generators of the heart, the breath and the brain. */
 export const BODY_PARAMS = {
 	ecg: z.strictObject({
 		/** Mains frequency, Hz, and amplitude of the mains hum, mV. */
@@ -14,6 +14,8 @@ export const BODY_PARAMS = {
 		/** Scale factor for the cardiac signal. */
 		gain: z.number().positive().max(10).default(1),
 	}),
+	eeg: z.strictObject({}),
+	eeg_eyes: z.strictObject({}),
 	heartrate: z.strictObject({}),
 	rr: z.strictObject({}),
 	hrv: z.strictObject({
@@ -34,6 +36,8 @@ export const BODY_PARAMS = {
 /** Default sampling rates, Hz. */
 export const BODY_RATES_HZ = {
 	ecg: 250,
+	eeg: 250,
+	eeg_eyes: 1,
 	heartrate: 1,
 	rr: 10,
 	hrv: 0.2,

@@ -156,6 +156,11 @@ async function save(): Promise<void> {
 			{#if mayBeControl}
 				{@render opener("control", "Control", "lane-control")}
 			{/if}
+			{#if type.shape === "scalar" && isFilterable(signal) && !isRecording(sensor)}
+				<a class="btn" href="{sensorHref(sensorId)}/train/{encodeURIComponent(attributeId)}"
+					>Train with this</a
+				>
+			{/if}
 		</div>
 		<LaneLook {viewer} {lane} {signals} {close} />
 		<LaneLayout {viewer} {lane} {signal} {plots} {close} />

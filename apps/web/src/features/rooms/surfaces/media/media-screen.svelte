@@ -3,6 +3,7 @@ import type { MediaItem, PlayerState } from "@sensocto/protocol";
 import { untrack } from "svelte";
 import { audio } from "../../../../stores/audio.svelte.ts";
 import { callNow } from "../../../../stores/call-now.svelte.ts";
+import { videoFeedback } from "../../../../stores/video-feedback.svelte.ts";
 import Problem from "../../../../ui/problem.svelte";
 import type { RoomClock } from "../../room-clock.ts";
 import { FilePlayer } from "./file-player.ts";
@@ -35,6 +36,8 @@ let player = $state.raw<Player>();
 let problem = $state("");
 let isBlocked = $state(false);
 
+const dimming = $derived(videoFeedback.share < 1 ? `brightness(${videoFeedback.share})` : undefined);
+
 $effect(() => {
 	if (place === undefined) return;
 	const made = untrack(() => makePlayer(place!));
@@ -57,7 +60,7 @@ $effect(() => {
 	if (item.kind !== "youtube") audio.media[item.kind].controls = isSolo;
 });
 $effect(() => player?.setMuted(isMuted));
-$effect(() => player?.setVolume(callNow.hasSpeech ? DUCKED * volume : volume));
+$effect(() => player?.setVolume((callNow.hasSpeech ? DUCKED : 1) * videoFeedback.share * volume));
 
 $effect(() => {
 	if (player === undefined || isSolo) return onDrift(undefined);
@@ -81,13 +84,14 @@ $effect(() => {
 {#if item.kind === "youtube"}
 	<iframe
 		bind:this={place}
+		style:--dimming={dimming}
 		src={embedUrl(item.source, location.origin)}
 		title={item.title || "Video"}
 		allow="autoplay; encrypted-media; fullscreen; picture-in-picture"
 		referrerpolicy="strict-origin-when-cross-origin"
 	></iframe>
 {:else}
-	<div class="contents" bind:this={place}></div>
+	<div class="contents" style:--dimming={dimming} bind:this={place}></div>
 {/if}
 {#if problem}
 	<Problem message={problem} />
@@ -109,6 +113,7 @@ div :global(video) {
 	border: 0;
 	border-radius: 8px;
 	background: #000;
+	filter: var(--dimming, none);
 }
 
 div :global(audio) {
