@@ -99,6 +99,10 @@ export const TARGETS: Readonly<Record<string, Targets>> = {
 	controls: exact({ "* at the 95th percentile": atMost(50) }),
 	crowd: { "*: worst /health/live": NO_SLOWER, "history readers: rejected": atMost(0) },
 	"documents-1000": { "1 000 documents": atMost(400), "longest block": NO_SLOWER },
+	feedback: {
+		"same page at the 95th percentile": atMost(50),
+		"from Python at the 95th percentile": atMost(120),
+	},
 	features: {
 		"Python history(): ratio to the CSV export": atMost(1),
 		"import of a year: ratio to pandas": atMost(25),
