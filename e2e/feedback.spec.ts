@@ -70,6 +70,7 @@ test("a lane's signal is trained alone, from its baseline to a silent stop", asy
 	await expectUsable(page, panel);
 
 	await press(page, "Pause");
+	await expect(panel).toContainText("Paused");
 	await expect.poll(() => audioState(page)).toBe("suspended");
 	await press(page, "Resume");
 	await expect.poll(() => audioState(page)).toBe("running");

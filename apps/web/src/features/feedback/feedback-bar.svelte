@@ -17,10 +17,12 @@ interface Props {
 	ontarget?: ((target: number) => void) | undefined;
 	/** The accessible name of the draggable target. */
 	label?: string;
+	/** Replaces the status. */
+	note?: string | undefined;
 }
 
 /** A feedback's level and target on the dashboard's bar. It takes plain values, so a host can show another person's. */
-const { state: current, direction, shown, ontarget, label }: Props = $props();
+const { state: current, direction, shown, ontarget, label, note }: Props = $props();
 
 /** The number of positions of the target. */
 const STEPS = 100;
@@ -38,7 +40,7 @@ const reading = $derived({
 	value: current.level === null ? Number.NaN : toShown(shown, current.level),
 	decimals,
 	unit: shown.unit,
-	note: statusText(current.status),
+	note: note ?? statusText(current.status),
 });
 const token = $derived({ reward: "--ok", inhibited: "--warn" }[current.status as string] ?? "--s1");
 

@@ -12,6 +12,7 @@ import {
 	presetOfFeedback,
 	VIEW_LIMITS,
 } from "@sensocto/protocol";
+import { untrack } from "svelte";
 import { word } from "../../text/word.ts";
 import { invalidWith } from "../../ui/action/field-problems.ts";
 import Problem from "../../ui/problem.svelte";
@@ -39,7 +40,7 @@ const TYPES = CATALOGUE.filter(({ shape }) => shape === "scalar");
 
 /** Set if the user has selected Custom, and the expression may still be a preset's. */
 let isCustom = $state(false);
-let isOpen = $state(presetOfFeedback(feedback) === null);
+let isOpen = $state(untrack(() => presetOfFeedback(feedback) === null));
 
 const preset = $derived(isCustom ? null : presetOfFeedback(feedback));
 const outputs = $derived(FEEDBACK_OUTPUTS.filter((output) => hasVideo || output !== "video"));

@@ -41,6 +41,8 @@ export class FeedbackPlayer {
 			this.#sound()?.play(state, feedbackOutputs.volume);
 		else this.#silence();
 		if (this.#outputs.includes("video")) this.#dim(state, nowMs);
+		// The switch for the vibration is shown with that for the sound.
+		if (!isAudible(this.#outputs)) return;
 		if (state.status !== "reward" || nowMs - this.#vibratedMs < VIBRATION.everyMs) return;
 		this.#vibratedMs = nowMs;
 		feedbackOutputs.vibrate(VIBRATION.lengthMs);

@@ -19,6 +19,7 @@ const { run, mayAdjust = true }: Props = $props();
 
 const { feedback, source } = $derived(run);
 const current = $derived(run.state);
+const pausedText = $derived(run.isRunning ? undefined : "Paused");
 const hasBaseline = $derived(current?.baselineLeftMs === 0);
 </script>
 
@@ -33,14 +34,15 @@ const hasBaseline = $derived(current?.baselineLeftMs === 0);
 		{#if feedback.outputs.includes("bar")}
 			<div class="bar vstack">
 				<FeedbackBar
-					state={current}
+					state={run.isRunning ? current : { ...current, level: null }}
+					note={pausedText}
 					direction={feedback.direction}
 					shown={levelUnit(feedback, source.input.unit)}
 					ontarget={mayAdjust && hasBaseline ? (target) => run.setTarget(target) : undefined}
 				/>
 			</div>
 		{:else}
-			<p class="font-heading text-md">{statusText(current.status)}</p>
+			<p class="font-heading text-md">{pausedText ?? statusText(current.status)}</p>
 		{/if}
 		{#if hasBaseline}
 			<div class="cluster justify-between gap-x-4 gap-y-2 min-h-16">

@@ -1,5 +1,6 @@
 import { type FeedbackState, FeedbackTrainer, FormulaError, type Samples } from "@sensocto/formulas";
 import { type Feedback, ListenerSet, phraseText } from "@sensocto/protocol";
+import { untrack } from "svelte";
 import { createSubscriber } from "svelte/reactivity";
 import { word } from "../../text/word.ts";
 import { awakeScreen } from "../../ui/awake-screen.ts";
@@ -69,7 +70,8 @@ export class FeedbackRun {
 	start(): () => void {
 		if (this.#running !== undefined || this.#problem !== "") return this.stop;
 		const timer = setInterval(() => this.#step(), TICK_MS);
-		const unfollow = this.source.follow((samples) => this.#step(samples));
+		// An effect that starts the run must not depend on the directory, which a subscription reads.
+		const unfollow = untrack(() => this.source.follow((samples) => this.#step(samples)));
 		const release = (): void => {
 			clearInterval(timer);
 			unfollow();

@@ -73,7 +73,7 @@ function remoteSource(sensorId: string, attribute: AttributeSummary): FeedbackSo
 			const read = (): void => {
 				const { offsetMs, ring, seededUntilMs } = buffer;
 				if (ring.length === 0) return;
-				const isSetBack = ring.lastTime - offsetMs < readMs;
+				const isSetBack = ring.lastTime - offsetMs < readMs - SAME_TIME_MS;
 				const afterMs = isSetBack ? buffer.setBackAtMs - 1 : readMs + offsetMs;
 				// A seed is the past, however recently it has arrived.
 				const first = ring.indexAfter(Math.max(afterMs + SAME_TIME_MS, seededUntilMs));
@@ -103,6 +103,7 @@ function boardSources(): FeedbackSource[] {
 		const follow: FeedbackSource["follow"] = (take) => {
 			const clock = new ArrivalTimes(input);
 			return boardNow.arrivals.add((arrivals) => {
+				if (boardNow.board?.sensorId !== sensorId) return;
 				const values = arrivals.filter((each) => each.field === field).map(({ value }) => value);
 				if (values.length > 0) take({ times: clock.timesOf(values.length, performance.now()), values });
 			});

@@ -12,8 +12,8 @@ import { audio } from "../../stores/audio.svelte.ts";
 
 const { source }: { source: FeedbackSource } = $props();
 
-const { type } = untrack(() => source);
-const storageKey = `sensocto.feedback.${type}`;
+const { attributeId, sensorId, type } = untrack(() => source);
+const storageKey = `sensocto.feedback.${attributeId}/${sensorId}`;
 const suggested: Feedback = Object.values(FEEDBACK_PRESETS).find(
 	({ signal_type }) => signal_type === type,
 ) ?? {
@@ -38,6 +38,9 @@ function start(event: SubmitEvent): void {
 	run = new FeedbackRun(feedback, source);
 }
 
+/** The button that was pressed has disappeared. */
+const takeFocus = (element: HTMLElement): void => element.focus();
+
 function stop(): void {
 	result = run?.state;
 	run = undefined;
@@ -46,25 +49,22 @@ function stop(): void {
 
 {#if run}
 	<div class="card-surface vstack gap-3 p-4">
-		<h2>{feedbackName(run.feedback)}</h2>
-		<div class:opacity-50={isPaused}><FeedbackPanel {run} /></div>
+		<h2 class="font-heading text-md outline-none" tabindex="-1" {@attach takeFocus}>
+			{feedbackName(run.feedback)}
+		</h2>
+		<FeedbackPanel {run} />
 		<div class="hstack gap-2">
 			<button type="button" class="btn touch-target" onclick={() => (isPaused = !isPaused)}>
 				{isPaused ? "Resume" : "Pause"}
 			</button>
-			<button
-				type="button"
-				class="btn btn-primary touch-target"
-				onclick={stop}
-				{@attach (button) => button.focus({ preventScroll: true })}
-			>
-				Stop
-			</button>
+			<button type="button" class="btn btn-primary touch-target" onclick={stop}>Stop</button>
 		</div>
 	</div>
 {:else}
 	{#if result && result.trainedMs > 0}
-		<p class="card-surface p-4" role="status"><TimeOnTarget state={result} /></p>
+		<p class="card-surface p-4 outline-none" tabindex="-1" {@attach takeFocus}>
+			<TimeOnTarget state={result} />
+		</p>
 	{/if}
 	<form class="card-surface vstack gap-3 p-4" onsubmit={start}>
 		<FeedbackEditor bind:feedback input={source.input} hasVideo={false} />
