@@ -116,7 +116,7 @@ connectors:
 		expect(named).toMatchObject({
 			line: 10,
 			message: expect.stringMatching(
-				/^unknown generator magic; known generators are ecg, heartrate, .*recording$/,
+				/^unknown generator magic; known generators are ecg, eeg, .*recording$/,
 			),
 		});
 		expect(missing).toMatchObject({
