@@ -14,6 +14,7 @@ declare global {
 
 const EEG = `
 version: 1
+title: EEG
 connectors:
   - id: amplifier
     name: Amplifier

@@ -35,7 +35,7 @@ const stepsOf = (times: number[]) => times.slice(1).map((time, n) => time - time
 
 it("returns each number on arrival, as its later sample has it", () => {
 	const reader = new BoardReader();
-	reader.useRecipe({ version: 1, columns: { A0: { factor: 0.5 } } });
+	reader.useRecipe({ version: 1, columns: { A0: { pattern: "A0 #", factor: 0.5 } } });
 	const outputs = lines(100, (n) => `A0:${n}`).map((line, n) => reader.read(encode(line), T0 + 20 * n));
 	expect(outputs.at(-1)).toMatchObject({ arrivals: [{ field: "A0", value: 49.5 }], samples: [] });
 	const { samples } = reader.interrupt(T0 + 2_000);
