@@ -16,7 +16,7 @@ export const name = "feedback";
 export const description =
 	"A signal at 250 Hz steps across a feedback's target about twice a second. Measures the time from the step's sample until headless Chromium schedules the tone's change, for a board on the same page and for the Python client through the server. The page also computes the alpha preset, whose own delay is left out";
 
-/** The length of one turn, and the time after it in which its last step must be heard, in ms. */
+/** The duration of one turn, and the wait for the tone of its last step, in ms. */
 const TURN_MS = 20_000;
 const SETTLE_MS = 1_000;
 

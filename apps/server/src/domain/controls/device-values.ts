@@ -59,7 +59,7 @@ export function conversionOf(
 	};
 }
 
-/** Returns the unit that a device has stated, or null for none. Undefined if this node has not heard from it lately. */
+/** Returns the unit that a device has stated, or null for none. Undefined if this node has none of its values in memory. */
 export function deviceUnitOf(
 	record: SensorRecord | undefined,
 	attributeId: string,
