@@ -21,10 +21,9 @@ const TURN_MS = 20_000;
 const SETTLE_MS = 1_000;
 
 /** Starts a feedback that costs as much as the alpha preset, but whose level is the sample itself. Returns after the baseline. */
-async function train(page: Page, url: string): Promise<void> {
+async function train(page: Page): Promise<void> {
 	const { expression, inhibit } = FEEDBACK_PRESETS.alpha;
 	const result = inhibit.lastIndexOf(";") + 1;
-	await page.goto(url);
 	await page.getByText("Expression and target").click();
 	await page.getByLabel("Level, as an expression in x").fill(`x + 0 * (${expression})`);
 	await page
@@ -56,7 +55,12 @@ async function fromBoard(page: Page, base: string, repeats: number): Promise<num
 	await page.goto(`${base}/board`);
 	await page.getByRole("button", { name: "USB", exact: true }).click();
 	const tile = page.locator('[data-testid="tile"][data-state="live"]', { hasText: /eeg/i });
-	await train(page, `${base}/sensors/${await tile.getAttribute("data-sensor")}/train/eeg`);
+	await tile.waitFor();
+	// A reload would disconnect the board, and a training that starts before it is back uses the server's stream.
+	await page.getByRole("link", { name: "Open in the viewer" }).click();
+	await page.getByTestId("attribute-eeg").getByTestId("lane-menu").click();
+	await page.getByRole("link", { name: "Train with this" }).click();
+	await train(page);
 	return measure(page, () => page.evaluate(() => window.boardSteps), repeats);
 }
 
@@ -67,8 +71,9 @@ async function fromPython(page: Page, base: string, { repeats, root }: BenchCont
 	const steps: number[] = [];
 	createInterface(python.stdout).on("line", (line) => steps.push(Number(line)));
 	await waitUntil(() => steps.length > 4, { timeoutMs: 60_000 });
-	await train(page, `${base}/sensors/python/train/eeg`);
-	return measure(page, async () => steps, repeats);
+	await page.goto(`${base}/sensors/python/train/eeg`);
+	await train(page);
+	return await measure(page, async () => steps, repeats);
 }
 
 export async function run(context: BenchContext): Promise<Result> {

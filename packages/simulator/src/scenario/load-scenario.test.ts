@@ -115,9 +115,7 @@ connectors:
 		);
 		expect(named).toMatchObject({
 			line: 10,
-			message: expect.stringMatching(
-				/^unknown generator magic; known generators are ecg, eeg, .*recording$/,
-			),
+			message: expect.stringMatching(/^unknown generator magic; known generators are ecg, eeg, .*recording$/),
 		});
 		expect(missing).toMatchObject({
 			line: 11,
