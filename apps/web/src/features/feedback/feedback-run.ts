@@ -18,7 +18,7 @@ const TICK_MS = 100;
  * 2. {@link stop} releases everything. A later {@link start} continues with the same baseline, target and times.
  *
  * @example
- * const run = new FeedbackRun(feedback, sourcesOf(sensor)[0]);
+ * const run = new FeedbackRun(feedback, localSources().find((source) => fitsFeedback(source, feedback)));
  * $effect(() => run.start());
  */
 export class FeedbackRun {

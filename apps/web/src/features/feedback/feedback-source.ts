@@ -1,6 +1,6 @@
 import type { AttributeDescription } from "@sensocto/client";
 import type { FeedbackInput, Samples } from "@sensocto/formulas";
-import { type AttributeSummary, attributeType, type SensorSummary } from "@sensocto/protocol";
+import { type AttributeSummary, attributeType, type Feedback, type SensorSummary } from "@sensocto/protocol";
 import { attributeLabel, catalogued } from "../../charts/readout/primary-attribute.ts";
 import { dwell, listenWhileHidden } from "../../stores/attention/attention.ts";
 import { boardNow } from "../../stores/board-now.svelte.ts";
@@ -45,6 +45,16 @@ export function sourcesOf(sensor: SensorSummary): FeedbackSource[] {
 			// The owner may have corrected the type and the name.
 			return own ? { ...own, type: remote.type, label: remote.label } : remote;
 		});
+}
+
+/** Whether a source has a feedback's type, and its channel if it names one. */
+export function fitsFeedback(
+	{ attributeId, type }: FeedbackSource,
+	{ channel, signal_type }: Feedback,
+): boolean {
+	return (
+		type === signal_type && (channel === undefined || channel.toLowerCase() === attributeId.toLowerCase())
+	);
 }
 
 function remoteSource(sensorId: string, attribute: AttributeSummary): FeedbackSource {
