@@ -32,5 +32,6 @@ export * from "./schemas/responses/statistics-responses.ts";
 export * from "./schemas/responses/threshold-responses.ts";
 export * from "./schemas/responses/ticket-responses.ts";
 export * from "./schemas/responses/view-responses.ts";
+export * from "./schemas/responses/wearer-responses.ts";
 export * from "./schemas/view-schemas.ts";
 export * from "./schemas/viewer-schemas.ts";

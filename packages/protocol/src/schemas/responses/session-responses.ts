@@ -2,6 +2,7 @@ import { z } from "zod";
 import { PACER_LIMITS } from "../../pacer.ts";
 import { SESSION_LIMITS } from "../../session-limits.ts";
 import { recordingChangeSchema, recordingSchema } from "./recording-responses.ts";
+import type { Wearer } from "./wearer-responses.ts";
 
 const within = ([min, max]: readonly [number, number]) => z.number().min(min).max(max);
 
@@ -104,6 +105,8 @@ export type GuidedSession = z.infer<typeof guidedSessionSchema>;
 export interface RunningSession extends SessionProgress {
 	/** People who asked for a pause. Hosts get all of them; other people get only themselves. */
 	readonly pauses: readonly { readonly user_id: string; readonly name: string }[];
+	/** The assigned sensors whose wearers this person may know. Absent if there are none. */
+	readonly wearers?: readonly Wearer[];
 }
 
 /** Request to start a session. */
