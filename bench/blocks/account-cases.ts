@@ -27,6 +27,15 @@ export async function accountCases(rig: Rig): Promise<void> {
 		}
 	});
 	const { user } = await rig.ok("GET", "/api/me");
+	await measure("a recording with 100 wearers, of whom one changes", async () => {
+		const sensors = times(100, (n) => `worn${n}`);
+		for (const id of sensors) await rig.ok("POST", `/api/sensors/${id}/data`, { rr: 800 });
+		const wearers = sensors.map((sensor_id) => ({ sensor_id, name: sensor_id }));
+		const { recording } = await rig.ok("POST", "/api/recordings", { name: "Worn", sensors, wearers });
+		await rig.ok("PUT", `/api/sensors/worn0/wearers/${recording.id}`, { user_id: user.id });
+		await rig.send("PATCH", `/api/me/worn/${recording.id}`, { audience: "members" });
+		await rig.ok("PATCH", `/api/recordings/${recording.id}`, { ended: true });
+	});
 	const dense = denseSignal(PRACTICE_LIMITS.samples);
 	const largest = finishedPractice(user.id, Date.now() - HOUR_MS, 10 * MINUTE_MS, [dense]);
 	await measure("the largest finished practice", () =>

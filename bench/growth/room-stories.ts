@@ -102,6 +102,10 @@ const starting: Story = async ({ host, member, roomId }) => {
 	await member.caller.patch(`${at}/annotations/${note.annotation.id}`, { text: "There" });
 	await member.caller.unmeasured.delete(`${at}/annotations/${note.annotation.id}`);
 	await member.caller.delete(`/api/sensors/${member.belt}/notes`);
+	const assignment = `/api/sensors/${member.belt}/wearers/${session.id}`;
+	await member.caller.put(assignment, { user_id: host.id });
+	await host.caller.patch(`/api/me/worn/${session.id}`, { audience: "members" });
+	await member.caller.delete(assignment);
 	await host.caller.patch(guided, { ended: true });
 	await host.caller.delete(guided);
 	const { session: practice } = await member.caller.post("/api/practice", { name: "Practice", plan: PLAN });

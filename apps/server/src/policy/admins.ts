@@ -13,6 +13,7 @@ import {
 } from "./grants.ts";
 import { actorOf, type Identity, isAdmin } from "./identity.ts";
 import type { SensorResource } from "./resources.ts";
+import { lentPeriods } from "./wearers.ts";
 
 const ADMIN_ROUTES = /^\/api\/admin(\/|$)/;
 const SENSOR_ROUTES = /^\/api\/(sensors|older-sensors|export)(\/|$)/;
@@ -34,9 +35,10 @@ export function isLimitedByStop(who: Identity, sensor: SensorResource): boolean 
 	return isAdmin(who) && who.ignoresStops !== true && sensor.owner !== actorOf(who)?.id && wasStopped(sensor);
 }
 
-/** Whether the owner of a sensor has ever kept samples from others. */
+/** Whether the owner of a sensor has ever kept samples from others, or reserved them for a wearer. */
 export function wasStopped(sensor: SensorResource): boolean {
-	return sensor.owner !== null && (isClosed(sensor) || stoppedSharing(sensor).length > 0);
+	if (sensor.owner === null) return false;
+	return isClosed(sensor) || stoppedSharing(sensor).length > 0 || lentPeriods(sensor).length > 0;
 }
 
 /** Whether the admin role shows a person's sensor live. A pause in any room prevents it. */

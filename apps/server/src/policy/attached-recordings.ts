@@ -5,6 +5,7 @@ import { may, readableRanges } from "./may.ts";
 import type { SensorResource } from "./resources.ts";
 import type { RoomResource } from "./rooms.ts";
 import { effectiveTerms, isInAudience } from "./sharing.ts";
+import { lentPeriods, reservedRanges } from "./wearers.ts";
 
 /*
  * An attached recording is a copy of samples, and no right of its own. It contains only what the grants let everyone in
@@ -35,22 +36,30 @@ export function mayAttach(who: Identity, sensor: SensorResource): boolean {
  */
 export function rangesForRoom(
 	room: RoomWithGrants,
-	sensorId: string,
+	sensor: SensorResource,
 	clockOffsetMs?: number,
 ): ReadableRange[] {
-	const sharing = room.sharing.get(sensorId);
+	const sharing = room.sharing.get(sensor.id);
 	// The grants of a visiting sensor end when its device disconnects.
 	if (sharing === undefined || !sharing.isPermanent || sharing.leftAt !== null || sharing.isHidden) return [];
 	const everyone = everyoneIn(room);
 	const grants = sharing.grants.filter(
 		({ audience }) => effectiveTerms(room, { ...sharing.terms, history: audience }).history === everyone,
 	);
-	return mergeRanges(grants.flatMap((grant) => coveredBy(grant, clockOffsetMs)));
+	const granted = mergeRanges(grants.flatMap((grant) => coveredBy(grant, clockOffsetMs)));
+	// A wearer shares only with members, but a file also reaches the holders of tickets.
+	return subtractRanges(granted, reservedRanges(lentPeriods(sensor), clockOffsetMs));
 }
 
 /** Whether a room, and with it the holders of its tickets, may have a recording. */
-export function roomMayHave(room: RoomWithGrants, sensors: readonly AttachedPeriods[]): boolean {
-	return sensors.every(({ periods, sensor_id }) => covers(rangesForRoom(room, sensor_id), periods));
+export function roomMayHave(
+	room: RoomWithGrants,
+	sensors: readonly AttachedPeriods[],
+	resourceOf: (sensorId: string) => SensorResource,
+): boolean {
+	return sensors.every(({ periods, sensor_id }) =>
+		covers(rangesForRoom(room, resourceOf(sensor_id)), periods),
+	);
 }
 
 /** Whether a caller may read an attached recording. An admin sees every room, but not every sample in it. */
@@ -60,7 +69,7 @@ export function mayReadAttached(
 	sensors: readonly AttachedPeriods[],
 	resourceOf: (sensorId: string) => SensorResource,
 ): boolean {
-	if (!may(who, "see", room) || !roomMayHave(room, sensors)) return false;
+	if (!may(who, "see", room) || !roomMayHave(room, sensors, resourceOf)) return false;
 	const reader = readerOf(who);
 	if (reader !== null && isInAudience(reader, everyoneIn(room), room)) return true;
 	return sensors.every(({ periods, sensor_id }) =>

@@ -1,4 +1,5 @@
-import type { Audience } from "@sensocto/protocol/schemas";
+import type { Audience, WornAudience } from "@sensocto/protocol/schemas";
+import { getOrInsert } from "../infrastructure/get-or-insert.ts";
 import type { Person } from "./identity.ts";
 import type { SensorResource } from "./resources.ts";
 import {
@@ -78,6 +79,23 @@ export interface Sharing {
 /** How a sensor is shared with live links, by the id of the link. */
 export type LinkSharing = Readonly<Record<string, Sharing>>;
 
+/** A sensor's assignment to the person who wears it during a session or recording; see `wearers.ts`. */
+export interface Wearing {
+	readonly recordingId: string;
+	/** The room whose hosts and members {@link audience} refers to. */
+	readonly roomId: string | null;
+	/** The id of a user, a guest or a name. Null once the wearer has been erased. */
+	readonly wearerId: string | null;
+	/** Set if the wearer is only a name. */
+	readonly name?: string;
+	/** The wearer's choice. With `none`, the sensor's owner does not read the period either. */
+	readonly audience: WornAudience;
+	/** The times that the wearer reads. Its audience has no meaning. */
+	readonly period: Grant;
+	/** The times that others read only within {@link audience}. Absent if the owner wears the sensor, which limits no one. */
+	readonly reserved?: Grant;
+}
+
 /** A time range in ms that includes both ends. Either end can be infinite. */
 export interface ReadableRange {
 	readonly from: number;
@@ -111,7 +129,11 @@ export const isStoppedDuring = ({ stops = [] }: Sharing, period: PracticeGrant):
 	);
 
 /** Returns the rooms that can use their grants of a sensor. */
-function usableSharing({ owner, rooms, visibility }: SensorResource): (readonly [RoomResource, Sharing])[] {
+export function usableSharing({
+	owner,
+	rooms,
+	visibility,
+}: SensorResource): (readonly [RoomResource, Sharing])[] {
 	if (visibility === "private") return [];
 	return [...rooms].filter(([, each]) => each.owner === owner && each.leftAt === null && !each.isHidden);
 }
@@ -141,6 +163,7 @@ function showsLive(person: Person, [room, sharing]: readonly [RoomResource, Shar
 export function isSharedWithAllReaders(sensor: SensorResource, room: RoomResource): boolean {
 	// A replay or a computed sensor also needs access to its sources.
 	if (sensor.original !== undefined || sensor.inputs !== undefined) return false;
+	if (Number.isFinite(wearingStart(sensor))) return false;
 	const [, sharing] = usableSharing(sensor).find(([{ id }]) => id === room.id) ?? [];
 	if (sharing === undefined || !isActive(sharing) || openGrant(sharing) === undefined) return false;
 	return effectiveTerms(room, sharing.terms).live === (room.isPublic ? "public" : "members");
@@ -196,13 +219,19 @@ export function latestStartFor(person: Person, sensor: SensorResource, clockOffs
 
 /** Returns a time in ms that is not before {@link latestStartFor} of any person. See {@link rangeOf} for the clock. */
 export function latestStartForAll(sensor: SensorResource, clockOffsetMs?: number): number {
-	let start = Number.NEGATIVE_INFINITY;
+	let start = wearingStart(sensor, clockOffsetMs);
 	for (const [room, sharing] of usableSharing(sensor)) {
 		let joinedAt = Number.NEGATIVE_INFINITY;
 		for (const each of room.joinedAt?.values() ?? []) joinedAt = Math.max(joinedAt, each);
 		start = Math.max(start, latestStart(sharing, joinedAt, clockOffsetMs));
 	}
 	return start;
+}
+
+/** Returns the time in ms since which another person wears a sensor, or −Infinity. See {@link rangeOf} for the clock. */
+export function wearingStart({ wearers }: SensorResource, clockOffsetMs?: number): number {
+	const open = wearers?.find(({ reserved }) => reserved?.until === null);
+	return open === undefined ? Number.NEGATIVE_INFINITY : rangeOf(open.period, clockOffsetMs).from;
 }
 
 /** Hosts and visitors have no time of joining, and a member who was there when the sharing began needs none. */
@@ -306,13 +335,15 @@ export function someResumed(
 }
 
 /**
- * Whether a sample must not be shown as its signal's latest value, because it was measured while sharing was stopped.
- * Any other latest value counts as live, even if no grant covers it, unless it precedes {@link latestStartFor}.
+ * Whether a sample must not be shown as its signal's latest value, because it was measured while sharing was stopped,
+ * or on an earlier wearer. Any other latest value counts as live, even if no grant covers it, unless it precedes
+ * {@link latestStartFor}.
  */
 export function isWithheld(sensor: SensorResource, deviceMs: number): boolean {
+	const time = Math.floor(deviceMs);
+	const contains = ({ from, to }: ReadableRange): boolean => from <= time && time <= to;
+	if (sensor.wearers !== undefined && earlierWearers(sensor.wearers).some(contains)) return true;
 	return someResumed(sensor, ({ grants }, { deviceFrom, except, shifted }) => {
-		const time = Math.floor(deviceMs);
-		const contains = ({ from, to }: ReadableRange): boolean => from <= time && time <= to;
 		if (shifted?.times.some(contains)) return !grants.some((grant) => coveredBy(grant, 0).some(contains));
 		if (deviceFrom === null || time >= deviceFrom) return except !== undefined && contains(except);
 		return !grants.slice(0, -1).some((grant) => coveredBy(grant, 0).some(contains));
@@ -321,7 +352,7 @@ export function isWithheld(sensor: SensorResource, deviceMs: number): boolean {
 
 /** Returns the device times for which {@link isWithheld} is true, in order. */
 export function withheldRanges(sensor: SensorResource): ReadableRange[] {
-	const withheld: ReadableRange[] = [];
+	const withheld = sensor.wearers === undefined ? [] : [...earlierWearers(sensor.wearers)];
 	const coveredByAll = (grants: readonly Grant[]) => grants.flatMap((grant) => coveredBy(grant, 0));
 	for (const [{ grants }, { deviceFrom, except, shifted }] of resumedSharings(sensor)) {
 		const start = deviceFrom ?? Number.NEGATIVE_INFINITY;
@@ -333,6 +364,16 @@ export function withheldRanges(sensor: SensorResource): ReadableRange[] {
 		withheld.push(...subtractRanges(moved, coveredByAll(grants)));
 	}
 	return mergeRanges(withheld);
+}
+
+/** Each update of a sensor's summary needs these ranges, and a change replaces the list of wearers. */
+const endedRanges = new WeakMap<readonly Wearing[], readonly ReadableRange[]>();
+
+/** Returns the device times that are reserved for periods that have ended, in order. */
+function earlierWearers(wearers: readonly Wearing[]): readonly ReadableRange[] {
+	return getOrInsert(endedRanges, wearers, () =>
+		mergeRanges(wearers.flatMap(({ reserved }) => (reserved?.until == null ? [] : coveredBy(reserved, 0)))),
+	);
 }
 
 function resumedSharings(sensor: SensorResource): [Sharing, Grant][] {

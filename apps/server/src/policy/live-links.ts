@@ -1,8 +1,9 @@
 /** The permissions of a live link's holder. A link has its own grants of each sensor, which a stop closes like a room's. */
 
-import { coveredBy, mergeRanges, openGrant, type ReadableRange } from "./grants.ts";
+import { coveredBy, mergeRanges, openGrant, type ReadableRange, subtractRanges } from "./grants.ts";
 import { type Identity, type Person, personOf } from "./identity.ts";
 import type { SensorResource } from "./resources.ts";
+import { lentPeriods, openPeriods, reservedRanges } from "./wearers.ts";
 
 /** The identity under which the server reads for a link's holders. No request or socket ever has it. */
 export function linkIdentity(linkId: string, creator: Person, sensorIds: Iterable<string>): Identity {
@@ -18,7 +19,8 @@ export function mayLink(person: Person, sensor: SensorResource): boolean {
 }
 
 /**
- * Returns the times of a device's sensor that a link may read. There are none while its sharing is stopped.
+ * Returns the times of a device's sensor that a link may read. There are none while its sharing is stopped, or while
+ * another person wears it.
  *
  * @param clockOffsetMs See `rangeOf`.
  * @returns Undefined if the caller is no link.
@@ -31,5 +33,7 @@ export function rangesForLink(
 	if (who.kind !== "view" || who.linkId === undefined || sensor.formulaOf !== undefined) return undefined;
 	const [creator, sharing] = [personOf(who), sensor.linkSharing?.[who.linkId]];
 	if (creator === null || !mayLink(creator, sensor) || !sharing || !openGrant(sharing)) return [];
-	return mergeRanges(sharing.grants.flatMap((grant) => coveredBy(grant, clockOffsetMs)));
+	if (openPeriods(sensor).length > 0) return [];
+	const granted = mergeRanges(sharing.grants.flatMap((grant) => coveredBy(grant, clockOffsetMs)));
+	return subtractRanges(granted, reservedRanges(lentPeriods(sensor), clockOffsetMs));
 }

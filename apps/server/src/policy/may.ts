@@ -14,6 +14,8 @@ import {
 	mergeRanges,
 	type ReadableRange,
 	subtractRanges,
+	type Wearing,
+	wearingStart,
 	withheldRanges,
 } from "./grants.ts";
 import { actorOf, type Identity, isAdmin, type Person, personOf, readerOf } from "./identity.ts";
@@ -24,6 +26,7 @@ import { pairingAllows } from "./pairing.ts";
 import {
 	type NoteResource,
 	type NoteTimes,
+	owns,
 	type PlanResource,
 	type ProfileResource,
 	type Resource,
@@ -44,6 +47,16 @@ import {
 	roleIn,
 } from "./rooms.ts";
 import { isOpenToDevices } from "./senders.ts";
+import {
+	admits,
+	isNoteKeptFrom,
+	isWearer,
+	openPeriods,
+	rangesKeptFrom,
+	wearsNow,
+	withdrawnRanges,
+	withWearers,
+} from "./wearers.ts";
 
 /**
  * An action to authorise: view a resource, send data to it, modify it, or a room-specific action.
@@ -65,7 +78,8 @@ export type Action = "see" | "see past" | "feed" | "change" | "command" | RoomAc
  *    who can also see the original sensor.
  * 3. A formula's sensor can only be read, and of all people only by its author. Only its owner uses a saved view.
  * 4. Commands are the exception to full access; see {@link mayCommand}.
- * 5. Routes and channels must respond to a resource that the caller may not see as if it did not exist.
+ * 5. A sensor's wearer reads their periods, and decides which other grants apply to them; see `wearers.ts`.
+ * 6. Routes and channels must respond to a resource that the caller may not see as if it did not exist.
  */
 export function may(who: Identity, action: Action, resource: Resource): boolean {
 	if (who.kind === "anonymous")
@@ -81,7 +95,10 @@ export function may(who: Identity, action: Action, resource: Resource): boolean 
 	const linked = resource.kind === "sensor" ? rangesForLink(who, resource) : undefined;
 	if (linked !== undefined) return linked.length > 0;
 	if (resource.kind === "session" && resource.isRoomDeleted)
-		return action === "see" && resource.sensors.some((sensor) => isOwnData(who, sensor));
+		return (
+			action === "see" &&
+			resource.sensors.some((each) => isOwnData(who, each) || wore(actorOf(who), each, resource))
+		);
 	const reader = readerOf(who);
 	if (reader === null) return true;
 	if (reader.role !== "admin" || resource.kind === "plan" || isOthersPractice(reader, resource))
@@ -89,7 +106,7 @@ export function may(who: Identity, action: Action, resource: Resource): boolean 
 	if (!isRead) return true;
 	if (resource.kind === "sensor") return mayWithSensor(reader, action, resource);
 	if (resource.kind !== "note" || resource.sensor === undefined) return true;
-	return mayWithSensor(reader, "see past", resource.sensor);
+	return mayWithSensor(reader, "see past", resource.sensor) && !isNoteKeptFrom(reader, resource);
 }
 
 /**
@@ -151,7 +168,9 @@ export function liveStart(who: Identity, sensor: SensorResource, clockOffsetMs?:
 	const reader = readerOf(who);
 	const grants = reader !== null && may(who, "see", sensor) ? liveGrantsFor(reader, sensor) : [];
 	const starts = grants.map((grant) => coveredBy(grant, clockOffsetMs).at(-1)?.from ?? NO_HISTORY);
-	const sinceJoining = Math.max(Math.min(...starts), latestStart(who, sensor, clockOffsetMs));
+	const kept = reader === null || owns(reader, sensor) ? [] : rangesKeptFrom(reader, sensor, clockOffsetMs);
+	const afterWearers = (kept.at(-1)?.to ?? ALL_HISTORY) + 1;
+	const sinceJoining = Math.max(Math.min(...starts), latestStart(who, sensor, clockOffsetMs), afterWearers);
 	return Math.min(historyStart(who, sensor, clockOffsetMs), sinceJoining);
 }
 
@@ -181,7 +200,9 @@ export function clockRanges(who: Identity, sensor: SensorResource): ReadableRang
  */
 export function latestStart(who: Identity, sensor: SensorResource, clockOffsetMs?: number): number {
 	const reader = readerOf(who);
-	if (reader === null || reader.role === "admin" || readsAll(reader, sensor)) return ALL_HISTORY;
+	if (reader === null || readsAll(reader, sensor)) return ALL_HISTORY;
+	if (wearsNow(reader, sensor)) return wearingStart(sensor, clockOffsetMs);
+	if (reader.role === "admin") return ALL_HISTORY;
 	return latestStartFor(reader, sensor, clockOffsetMs);
 }
 
@@ -209,7 +230,10 @@ export function seesLatest(
 	deviceMs: number,
 	clockOffsetMs: number,
 ): boolean {
-	if (readsAsOwner(who, sensor)) return true;
+	if (readsAsOwner(who, sensor)) {
+		const time = { from: Math.floor(deviceMs), to: Math.floor(deviceMs) };
+		return clipRanges(withdrawnFrom(who, sensor, clockOffsetMs), time).length === 0;
+	}
 	if (isWithheld(sensor, deviceMs) || precedesJoining(who, sensor, deviceMs, clockOffsetMs)) return false;
 	// An admin also sees a sensor that is in no room, and whose stops only the grants to everyone have recorded.
 	return !isAdmin(who) || !isWithheld({ ...sensor, visibility: "public" }, deviceMs);
@@ -226,11 +250,30 @@ export function latestRanges(
 	clockOffsetMs: number,
 ): readonly ReadableRange[] {
 	if (!may(who, "see", sensor)) return [];
-	if (readsAsOwner(who, sensor)) return ALL_TIME;
+	if (readsAsOwner(who, sensor)) return subtractRanges(ALL_TIME, withdrawnFrom(who, sensor, clockOffsetMs));
 	const fromAdmins = isAdmin(who) ? withheldRanges({ ...sensor, visibility: "public" }) : [];
 	const sinceJoining = { from: latestStart(who, sensor, clockOffsetMs), to: Number.POSITIVE_INFINITY };
 	const seen = subtractRanges([sinceJoining], [...withheldRanges(sensor), ...fromAdmins]);
 	return mergeRanges([...seen, ...readableRanges(who, sensor, clockOffsetMs)]);
+}
+
+/** Returns the device times of the ended periods that wearers have withdrawn. An owner always sees their device live. */
+function withdrawnFrom(who: Identity, sensor: SensorResource, clockOffsetMs: number): ReadableRange[] {
+	if (readerOf(who) === null) return [];
+	return withdrawnRanges(sensor, clockOffsetMs).filter(({ to }) => Number.isFinite(to));
+}
+
+/** Whether a caller may assign a sensor to its wearer. An admin cannot do so for its owner. */
+export function mayAssign(who: Identity, sensor: SensorResource): boolean {
+	if (sensor.original ?? sensor.inputs ?? sensor.sources) return false;
+	return may(who, "change", sensor) && (sensor.owner === null || sensor.owner === actorOf(who)?.id);
+}
+
+/** Whether a caller may learn who has worn a sensor in a period. */
+export function knowsWearer(who: Identity, sensor: SensorResource, wearing: Wearing): boolean {
+	if (!may(who, "see past", sensor)) return false;
+	const reader = readerOf(who);
+	return reader === null || owns(reader, sensor) || admits(reader, wearing, sensor);
 }
 
 /** Whether no stop keeps a sensor's samples from a caller. */
@@ -387,8 +430,14 @@ function mayWithPlan(person: Person, action: Action, { personId, room }: PlanRes
 }
 
 /** A participant keeps access after leaving the room. A practice stays with its person when a sensor is transferred. */
-function tookPart(person: Person, { room, sensors }: SessionResource): boolean {
-	return room.practiceOf === undefined && sensors.some(({ owner }) => owner === person.id);
+function tookPart(person: Person, session: SessionResource): boolean {
+	const isTheirs = (sensor: SensorResource): boolean =>
+		sensor.owner === person.id || wore(person, sensor, session);
+	return session.room.practiceOf === undefined && session.sensors.some(isTheirs);
+}
+
+function wore(person: Person | null, { wearers = [] }: SensorResource, { id }: SessionResource): boolean {
+	return person !== null && wearers.some((each) => each.recordingId === id && isWearer(person, each));
 }
 
 /** A practice's start must be shared, and lie in no stop of its phone. An upload also needs the grant of its samples. */
@@ -411,11 +460,6 @@ function readsPracticeSession(person: Person, { room, sensors, startedAt }: Sess
 		});
 }
 
-/** Admins act for the platform, whose sensors have no owner. */
-function owns(person: Person, { owner }: SensorResource): boolean {
-	return owner === null ? person.role === "admin" : owner === person.id;
-}
-
 function readsAll(person: Person, sensor: SensorResource): boolean {
 	return owns(person, sensor) && !hasUnsharedPractice(sensor, person.restrictedTo);
 }
@@ -430,6 +474,8 @@ function mayWithSensor(person: Person, action: Action, sensor: SensorResource): 
 	if (action === "see" ? readsAll(person, sensor) : owns(person, sensor)) return true;
 	if (action === "feed") return sensor.isNew === true;
 	if (action !== "see" || sensor.visibility === "private") return false;
+	if (!openPeriods(sensor).every((each) => admits(person, each, sensor))) return false;
+	if (wearsNow(person, sensor)) return true;
 	if (person.role === "admin" && isLiveForAdmins(sensor)) return true;
 	return sensor.visibility === "public" || isSharedLive(person, sensor);
 }
@@ -451,7 +497,9 @@ function rangesFor(
 	if (!seesOriginal(person, sensor)) return [];
 	// A computed sensor only contains values from the time in which its inputs were in the room.
 	if (sensor.inputs?.some((input) => rangesFor(person, input, undefined).length === 0)) return [];
-	const granted = readsAll(person, sensor) ? ALL_TIME : grantedRanges(person, sensor, clockOffsetMs);
+	const granted = readsAll(person, sensor)
+		? subtractRanges(ALL_TIME, withdrawnRanges(sensor, clockOffsetMs))
+		: grantedRanges(person, sensor, clockOffsetMs);
 	const unreadable = sensor.sources?.flatMap((source) =>
 		subtractRanges(source.periods, rangesFor(person, source.sensor, undefined)),
 	);
@@ -465,7 +513,7 @@ function grantedRanges(
 ): ReadableRange[] {
 	const ranges = grantsFor(person, sensor).flatMap((grant) => coveredBy(grant, clockOffsetMs));
 	if (person.role === "admin") ranges.push(...rangesForAdmins(sensor, clockOffsetMs));
-	return mergeRanges(ranges);
+	return withWearers(ranges, person, sensor, clockOffsetMs);
 }
 
 /** The author and the hosts may delete a note that they can read. A sensor's owner may delete any note about it. */
@@ -474,6 +522,7 @@ function mayWithNote(person: Person, action: Action, note: NoteResource): boolea
 	if (action === "change" && sensor !== undefined && mayPerson(person, "change", sensor)) return true;
 	if (action === "see" && readsNoteAsOwner(person, note)) return true;
 	if (!mayInRoom(person, action === "see" ? "see" : "take part", room)) return false;
+	if (isNoteKeptFrom(person, note)) return false;
 	const isAuthor = authorId === person.id;
 	const isHost = mayInRoom(person, "change", room);
 	if (!isAuthor && (audience === "author" || (audience === "hosts" && !isHost))) return false;

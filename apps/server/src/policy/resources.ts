@@ -1,5 +1,6 @@
 import type { AnnotationAudience } from "@sensocto/protocol/schemas";
-import type { LinkSharing, ReadableRange, Sharing } from "./grants.ts";
+import type { LinkSharing, ReadableRange, Sharing, Wearing } from "./grants.ts";
+import type { Person } from "./identity.ts";
 import type { RoomResource } from "./rooms.ts";
 
 /** Who may see a sensor besides its owner: no one, the members of rooms that it is shared with, or everyone. */
@@ -17,6 +18,8 @@ export interface SensorResource {
 	/** The grants to everyone, which count while the sensor is public. Without them, a public sensor shares all times. */
 	readonly publicSharing?: Sharing | undefined;
 	readonly linkSharing?: LinkSharing | undefined;
+	/** The people to whom it was assigned, in time order. */
+	readonly wearers?: readonly Wearing[] | undefined;
 	/** Whether the sensor was ever withdrawn from a room. */
 	readonly wasWithdrawn?: boolean;
 	/** True if the sensor has never received data. The first sender becomes its owner. */
@@ -64,6 +67,7 @@ export interface NoteTimes {
 /** A guided session. Seeing it gives access to its name and phases, but not to its sensors. */
 export interface SessionResource {
 	readonly kind: "session";
+	readonly id?: string;
 	readonly room: RoomResource;
 	readonly sensors: readonly SensorResource[];
 	/** Set if the room is deleted. The session then remains only for its participants. */
@@ -115,6 +119,11 @@ export type Resource =
 	| { readonly kind: "platform" }
 	/** Operational data, which reveals information about all users' sensors. */
 	| { readonly kind: "operations" };
+
+/** Whether a person owns a sensor. Admins act for the platform, whose sensors have no owner. */
+export function owns(person: Person, { owner }: SensorResource): boolean {
+	return owner === null ? person.role === "admin" : owner === person.id;
+}
 
 /** Returns the room that a resource is, or is in. */
 export function roomOf(resource: Resource): RoomResource | undefined {

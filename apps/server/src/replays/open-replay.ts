@@ -2,9 +2,10 @@ import { LIMITS } from "@sensocto/protocol";
 import type { Clock, Scope } from "@sensocto/supervision";
 import type { Room } from "../domain/rooms/room.ts";
 import type { Ownership } from "../domain/sensor-index/ownership.ts";
-import { clipRanges } from "../policy/grants.ts";
+import { clipRanges, intersectRanges } from "../policy/grants.ts";
 import type { Identity } from "../policy/identity.ts";
 import { may } from "../policy/may.ts";
+import { lentPeriods, reservedRanges } from "../policy/wearers.ts";
 import { SensorAdapter } from "../web/devices/sensor-adapter.ts";
 import type { JoinHandler } from "../web/socket/channels/channel.ts";
 import type { Original, Originals } from "./originals.ts";
@@ -85,13 +86,20 @@ export async function openReplay(
 			const sensor = new ReplayedSensor({ sensorId, originalId, originalName, signals, speed });
 			sensors.push(sensor);
 			await claim(context, who, sensorId, original);
-			// An owner who replays a sensor into a room thereby allows the room to see that part of its history.
-			const isShown = room !== undefined && may(who, "change", context.ownership.resource(originalId));
+			// An owner who replays a sensor into a room thereby allows the room to see that part of its history,
+			// unless another person has worn it then.
+			const resource = context.ownership.resource(originalId);
+			const granted = original.granted(played);
+			const lent = reservedRanges(lentPeriods(resource), granted.clockOffsetMs);
+			const isShown =
+				room !== undefined &&
+				may(who, "change", resource) &&
+				intersectRanges(granted.ranges, lent).length === 0;
 			await context.ownership.replays(
 				sensorId,
 				originalId,
 				room === undefined,
-				isShown ? undefined : original.granted(played),
+				isShown ? undefined : granted,
 			);
 			const params = introduce(context, original, opening);
 			await sensor.open((listener) =>

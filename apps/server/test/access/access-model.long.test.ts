@@ -3,7 +3,8 @@ import { chosenSeed, SeededRng } from "@sensocto/testkit";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { DEFAULT_MODE } from "../harness/access-fixture.ts";
 import { checkAttaching } from "../harness/access-model/attached-recordings.ts";
-import { PHONE_STOPS, type ScriptedStep, SET_UP, STOPS } from "../harness/access-model/opening.ts";
+import { checkSensors } from "../harness/access-model/expected-access.ts";
+import { PHONE_STOPS, type ScriptedStep, SET_UP, STOPS, WEARING } from "../harness/access-model/opening.ts";
 import { type Choice, type Operation, operations } from "../harness/access-model/operations.ts";
 import { phoneOperations } from "../harness/access-model/phone-practice.ts";
 import { type Fault, Runner } from "../harness/access-model/runner.ts";
@@ -13,6 +14,7 @@ import {
 	checkProbesAreValid,
 	checkReadsAreLogged,
 } from "../harness/access-model/scenes.ts";
+import { wearerOperations } from "../harness/access-model/wearers.ts";
 import { GUEST, NAMES, READERS, World } from "../harness/access-model/world.ts";
 import { type Deployment, oneServer, twoNodes } from "../harness/deployments.ts";
 
@@ -45,6 +47,22 @@ const AROUND_PRACTICE: readonly Operation[] = [
 	"change the name",
 ];
 
+/** The operations that are mixed with those of wearers. */
+const AROUND_WEARERS: readonly Operation[] = [
+	"pause",
+	"resume",
+	"share all history",
+	"make private",
+	"make visible to rooms",
+	"make public",
+	"make a host",
+	"make a member",
+	"show history to hosts",
+	"show all to hosts",
+	"leave",
+	"join",
+];
+
 let rig: Deployment;
 let world: World;
 let runner: Runner;
@@ -71,9 +89,9 @@ async function takeRandomSteps(rng: SeededRng): Promise<void> {
 		sensor: rng.pick(NAMES),
 		index: rng.pick([0, 0, 0, 1]),
 	});
-	// The end of a visit takes 30 s.
+	// The end of a visit takes 30 s, and wearers have a test of their own.
 	const all = (Object.keys(operations(world, choose())) as Operation[]).filter(
-		(each) => each !== "end the visit",
+		(each) => each !== "end the visit" && !(each in wearerOperations(world, choose())),
 	);
 	const weighted = [...all, ...FREQUENT, ...FREQUENT, ...FREQUENT];
 	for (let taken = 0; taken < STEPS;) {
@@ -120,6 +138,22 @@ it(
 		}
 	}),
 	600_000,
+);
+
+it(
+	"shows a worn period only to its wearer and to those whom the wearer allows, whatever else is shared",
+	logged(async (rng) => {
+		await play(WEARING);
+		const choose = (): Choice => ({ name: rng.pick(["host", "bob", GUEST]), sensor: "ann", index: 0 });
+		const ofWearers = Object.keys(wearerOperations(world, choose())) as Operation[];
+		const all = [...ofWearers, ...ofWearers, ...ofWearers, ...AROUND_WEARERS];
+		while (runner.log.length < WEARING.length + STEPS) {
+			if (!(await runner.step(rng.pick(all), choose()))) continue;
+			await world.flush();
+			await checkSensors(world, rng.pick(READERS));
+		}
+	}),
+	900_000 + STEPS * 60_000,
 );
 
 it(

@@ -2,7 +2,7 @@ import { DAY_MS } from "@sensocto/protocol";
 import { expect, it } from "vitest";
 import { Caller } from "../harness/access-fixture.ts";
 import { BrowserSession } from "../harness/browser-session.ts";
-import { expectTwins, HIDDEN, WARM_S } from "../harness/twin/expect-twins.ts";
+import { expectTwins, HIDDEN, WARM_S, WORN } from "../harness/twin/expect-twins.ts";
 
 // The local user also sees the rooms and sensors of earlier scenarios, so these two come first.
 it("keeps practice from the local user, whose room had an open grant, live and stored", async () => {
@@ -225,4 +225,17 @@ it("counts only the bad feelings of shared practice", async () => {
 		await run.uploadFeeling(HIDDEN);
 	}, "guest");
 	expect(text).toContain('"bad_feelings":3,"concerns":["feeling_bad"]');
+});
+
+it("applies a wearer's withdrawal to the hosts", async () => {
+	await expectTwins(async (run) => {
+		const { ann, bob, room, sessionIds, zoe } = run;
+		await run.share();
+		await run.request(zoe, "PUT", `${run.sensorPath}/wearers/${sessionIds[0]}`, { user_id: bob.id });
+		await run.send(WARM_S, WORN);
+		await run.request(ann, "PATCH", `${room.path}/sessions/${sessionIds[0]}`, { ended: true });
+		await run.request(bob, "PATCH", `/api/me/worn/${sessionIds[0]}`, { audience: "none" });
+		await run.watch();
+		await run.send(10);
+	});
 });

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { expectTwins, HIDDEN, WARM_S } from "../harness/twin/expect-twins.ts";
+import { expectTwins, HIDDEN, WARM_S, WORN } from "../harness/twin/expect-twins.ts";
 
 it("computes nothing from the time before sharing or from a pause", async () => {
 	const text = await expectTwins(async (run) => {
@@ -101,4 +101,21 @@ it("gives the holder of a live link nothing that is computed from a pause, or fr
 	expect(text).toMatch(/^link 1 track 6,.*"v":\[[^\]]*\d/m);
 	expect(text).toMatch(/^link 0 track 7,.*"v":\[1\]/m);
 	expect(text).not.toContain("link 1 track 7");
+});
+
+it("gives other members and the holder of a live link nothing that is computed from a worn period", async () => {
+	const text = await expectTwins(async (run) => {
+		const [id] = run.sessionIds;
+		await run.share();
+		await run.request(run.zoe, "PUT", `${run.sensorPath}/wearers/${id}`, { name: "Kim" });
+		await run.watch(run.bob);
+		await run.send(3, WORN);
+		await run.openLink(await run.createLink());
+		await run.send(25, WORN);
+		await run.request(run.ann, "PATCH", `${run.room.path}/sessions/${id}`, { ended: true });
+		await run.send(12);
+	});
+	expect(text).not.toContain("Kim");
+	expect(text).toMatch(/"attribute_id":"temperature".*"v":\[\d/);
+	expect(text).toMatch(/^link 0 samples ,.*"3":\{.*?"v":\[-?\d/m);
 });

@@ -281,6 +281,9 @@ async function roomStory(ask: Ask, ann: { token: string; id: string }): Promise<
 	for (const part of ["", "/csv"]) await ask("GET", `/api/reports/${session.id}${part}`);
 	const person = session.participants[0].user_id ?? "sensor:there";
 	await ask("GET", `/api/reports/${session.id}/comparison?person=${person}`);
+	await ask("PUT", `/api/sensors/there/wearers/${session.id}`, { body: { user_id: ann.id } });
+	await ask("PATCH", `/api/me/worn/${session.id}`, { ...ann, body: { audience: "members" } });
+	await ask("DELETE", `/api/sensors/there/wearers/${session.id}`);
 	await ask("DELETE", guided);
 	await ask("POST", "/api/practice", {
 		body: { name: "Practice", plan: [{ name: "Breathing", paced: true }] },

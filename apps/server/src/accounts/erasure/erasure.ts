@@ -1,16 +1,19 @@
 import { LOBBY_ROOM_ID, SensoctoError } from "@sensocto/protocol";
 import type { Clock } from "@sensocto/supervision";
 import { type Selectable, sql } from "kysely";
+import type { Wearers } from "../../domain/recordings/wearers.ts";
 import type { Annotations } from "../../domain/rooms/annotations/annotations.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
 import type { SensorRemovals } from "../../domain/sensors/removal/sensor-removals.ts";
 import { coalesce } from "../../infrastructure/coalesce.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import { onlyUuids } from "../../infrastructure/database/uuid-v7.ts";
+import { clipRanges, coveredBy, type Wearing } from "../../policy/grants.ts";
 import { isGuestId, UNRESTRICTED } from "../../policy/identity.ts";
 import type { DocumentRegistry } from "../../storage/documents/document-registry.ts";
 import { applyErasureRules } from "../../storage/erasure/erasure-rules.ts";
 import type { ErasuresTable } from "../../storage/erasure/tables.ts";
+import { FOR_EVER } from "../../storage/history/removal/affected-series.ts";
 import type { FileErasure } from "./file-erasure.ts";
 
 /** Delay before an erasure is repeated, in ms. */
@@ -29,7 +32,8 @@ export interface ErasureContext {
 	readonly ownership: Pick<Ownership, "change" | "ownedBy">;
 	/** Reloads the cached rows that the rules have changed, given the person's sensors. */
 	readonly reload: (sensorIds: readonly string[]) => Promise<void>;
-	readonly removals: Pick<SensorRemovals, "find" | "removeSensor" | "unload">;
+	readonly removals: Pick<SensorRemovals, "find" | "lookUp" | "removeSamples" | "removeSensor" | "unload">;
+	readonly wearers: Pick<Wearers, "erase">;
 }
 
 /**
@@ -116,11 +120,27 @@ export class Erasure {
 			const record = await removals.find(sensorId).catch(ignore("sensor_not_found"));
 			if (record !== undefined) await removals.removeSensor(record, null);
 		}
+		for (const id of personIds) await this.#context.wearers.erase(id, (...worn) => this.#eraseWorn(...worn));
 		await this.#removeAnnotations("author_id", personIds);
 		for (const uploader_id of personIds) await this.#queueRooms(await files.erase({ uploader_id }));
 		await applyErasureRules(database.get().pool, "person", personIds);
 		await applyErasureRules(database.get().pool, "device", sensorIds);
 		await reload(sensorIds);
+	}
+
+	/** Deletes the samples that a person has worn on another person's sensor. The sensor's owner cannot undo that. */
+	async #eraseWorn(sensorId: string, { period }: Wearing): Promise<void> {
+		const { removals } = this.#context;
+		const record = await removals.lookUp(sensorId);
+		if (record === undefined) return;
+		// A range of all times would delete the sensor itself.
+		const ranges = clipRanges(coveredBy(period, record.clockOffsetMs ?? 0), { from: 1, to: FOR_EVER });
+		for (const { from, to } of ranges) {
+			const { id } = await removals.removeSamples(record, null, { fromMs: from, toMs: to });
+			await sql`
+				with purged as (update removals set purge_at = 'epoch' where id = ${id})
+				update sample_edits set undo_until = 'epoch' where id = ${id}`.execute(this.#kysely);
+		}
 	}
 
 	/** Detaches the sensors that an account has transferred from its devices. A device that still sends reattaches. */

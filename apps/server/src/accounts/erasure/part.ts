@@ -55,6 +55,7 @@ export function erasurePart({ clock, log, parts }: Base, dependencies: Dependenc
 		flushHistory: mirrors.flushHistory,
 		mailbox: mail.mailbox,
 		removals: sensors.removals,
+		wearers: recordings.recordings.wearers,
 		reload: async (sensorIds) => {
 			await sensorIndex.given.load(sensorIds);
 			await sensors.removals.reload(sensorIds);

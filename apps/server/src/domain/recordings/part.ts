@@ -34,13 +34,16 @@ export function recordingsPart(
 		database,
 		exports,
 		quotas,
-		sensorIndex: { ownership, registry },
-		rooms: { attached, attachedRows, files, store },
+		sensorIndex: { idResolver, ownership, registry },
+		rooms: { attached, attachedRows, files, grants, store },
 	}: Dependencies,
 ) {
 	const recordings = new Recordings({
 		clock,
 		database: database.ref,
+		gate: database.gate,
+		grants,
+		idResolver,
 		attention: attention.table,
 		ownership,
 		registry,

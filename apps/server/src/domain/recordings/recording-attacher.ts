@@ -122,7 +122,7 @@ export class RecordingAttacher {
 		const { attachedRows, exports, ownership } = this.#context;
 		const own = new Map<string, Pick<AttachedSensor, "last_edit" | "last_undo_ms" | "periods">>();
 		for (const id of recording.sensors) {
-			const periods = clipRanges(rangesForRoom(room, id), span);
+			const periods = clipRanges(rangesForRoom(room, ownership.resource(id)), span);
 			if (periods.length > 0 && mayAttach(who, ownership.resource(id)))
 				own.set(id, { periods, ...(await attachedRows.lastEdit(id)) });
 		}
@@ -132,8 +132,11 @@ export class RecordingAttacher {
 			const deviceSpan = { from: span.from - offsetMs, to: span.to - offsetMs };
 			deviceSpans.set(id, deviceSpan);
 			// The grants may have grown since `periods` was read, but only those periods are checked later.
-			const isSame = isDeepStrictEqual(clipRanges(rangesForRoom(room, id), span), periods);
-			return isSame ? clipRanges(rangesForRoom(room, id, offsetMs), deviceSpan) : [];
+			const isSame = isDeepStrictEqual(
+				clipRanges(rangesForRoom(room, ownership.resource(id)), span),
+				periods,
+			);
+			return isSame ? clipRanges(rangesForRoom(room, ownership.resource(id), offsetMs), deviceSpan) : [];
 		};
 		const offsets = new Map(Object.entries(recording.clock_offsets));
 		const signals = await exports.readSelected(withListedIds(who), [...own.keys()], select, offsets);

@@ -3,18 +3,15 @@ import { ListenerSet, SensoctoError } from "@sensocto/protocol";
 import type { Recording } from "@sensocto/protocol/schemas";
 import type { Clock, Scope, Worker } from "@sensocto/supervision";
 import { coalesce } from "../../infrastructure/coalesce.ts";
-import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { Retries } from "../../infrastructure/retries.ts";
 import type { Identity } from "../../policy/identity.ts";
 import { historyStart, may, NO_HISTORY } from "../../policy/may.ts";
 import type { AttentionTable } from "../attention/attention-table.ts";
 import type { Room } from "../rooms/room.ts";
 import type { RoomStore } from "../rooms/room-store.ts";
-import type { Ownership } from "../sensor-index/ownership.ts";
-import type { Registry } from "../sensor-index/registry.ts";
-import type { SensorRecord } from "../sensor-index/sensor-record.ts";
 import { type RecordingChange, RecordingRows } from "./recording-rows.ts";
 import type { RecordingRow } from "./tables.ts";
+import { type CheckedAssignment, Wearers, type WearersContext } from "./wearers.ts";
 
 /** Interval for checking that owners of running recordings still have access, in ms. */
 const CHECK_MS = 1_000;
@@ -30,15 +27,13 @@ interface PlainRecording {
 	readonly follows?: Room | undefined;
 	readonly from?: number;
 	readonly to?: number | null;
+	readonly assignments: readonly CheckedAssignment[];
 }
 
 /** Dependencies of {@link Recordings}. */
-export interface RecordingsContext {
+export interface RecordingsContext extends Omit<WearersContext, "rows"> {
 	readonly clock: Clock;
-	readonly database: DatabaseRef;
 	readonly attention: AttentionTable;
-	readonly ownership: Pick<Ownership, "resource">;
-	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
 	readonly retries: Pick<Retries, "run">;
 	readonly store: Pick<RoomStore, "find" | "onChange" | "resource">;
 	/** Returns the current permissions of a user. */
@@ -53,6 +48,7 @@ export interface RecordingsContext {
  */
 export class Recordings implements Worker {
 	readonly rows: RecordingRows;
+	readonly wearers: Wearers;
 	readonly #context: RecordingsContext;
 	#running: readonly RecordingRow[] = [];
 	/** Users who are recording each sensor, by sensor id. */
@@ -64,7 +60,12 @@ export class Recordings implements Worker {
 
 	constructor(context: RecordingsContext) {
 		this.#context = context;
-		this.rows = new RecordingRows({ ...context, afterWrite: () => this.load() });
+		const afterWrite = async (): Promise<void> => {
+			await this.load();
+			await this.#endPeriods();
+		};
+		this.rows = new RecordingRows({ ...context, afterWrite });
+		this.wearers = new Wearers({ ...context, rows: this.rows });
 	}
 
 	/** Resumes the recordings that were running when the server stopped. */
@@ -75,6 +76,7 @@ export class Recordings implements Worker {
 			this.#update();
 			void retries.run("add the sensors of rooms to recordings", this.#storeNewcomers);
 			void retries.run("store the clock offsets of recordings", this.#storeOffsets);
+			void this.#endPeriods();
 		});
 		// A room may store a guest's samples only during a recording, so the first ones cannot wait for the next check.
 		scope.defer(
@@ -123,7 +125,7 @@ export class Recordings implements Worker {
 	allows(
 		who: Identity,
 		action: "see" | "change",
-		{ from_at, kind, room_id, sensors }: RecordingRow,
+		{ from_at, id, kind, room_id, sensors }: RecordingRow,
 	): boolean {
 		if (kind === "plain") return true;
 		const { ownership, registry, store } = this.#context;
@@ -132,6 +134,7 @@ export class Recordings implements Worker {
 		const isKept = (id: string): boolean => registry.lookup(id)?.identity.provenance !== "simulated";
 		return may(who, action, {
 			kind: "session",
+			id,
 			room: store.resource(room_id),
 			isRoomDeleted,
 			sensors: (isRoomDeleted ? sensors.filter(isKept) : sensors).map((id) => ownership.resource(id)),
@@ -145,26 +148,26 @@ export class Recordings implements Worker {
 		return rows.filter((row) => this.allows(who, "see", row)).map(viewOf);
 	}
 
-	/** Returns a user's recording, unless it is a session. */
-	async findPlain(owner: string, id: string): Promise<Recording | undefined> {
-		const row = await this.rows.find(id);
-		return row?.kind === "plain" && row.owner_id === owner ? viewOf(row) : undefined;
-	}
-
 	/** Starts a recording, or creates one from a past time range. @throws SensoctoError `too_many_recordings` */
-	async add(owner: string, { follows, from, name, sensors: named, to }: PlainRecording): Promise<Recording> {
+	async add(
+		owner: string,
+		{ assignments, follows, from, name, sensors: named, to }: PlainRecording,
+	): Promise<Recording> {
 		const sensors = [...new Set([...named, ...(follows ? this.recordable(follows, owner) : [])])];
 		const clockOffsets = Object.fromEntries(this.#offsetsOf(sensors));
-		const row = await this.rows.insert({
-			kind: "plain",
-			ownerId: owner,
-			followedRoomId: follows?.id,
-			name,
-			sensors,
-			from,
-			to,
-			clockOffsets,
-		});
+		const row = await this.wearers.assignNew(
+			{
+				kind: "plain",
+				ownerId: owner,
+				followedRoomId: follows?.id,
+				name,
+				sensors,
+				from,
+				to,
+				clockOffsets,
+			},
+			assignments,
+		);
 		return viewOf(row);
 	}
 
@@ -210,6 +213,15 @@ export class Recordings implements Worker {
 			if (added.length > 0) await this.rows.addSensors(row.id, added);
 		}
 	});
+
+	async #endPeriods(): Promise<void> {
+		const { ownership, retries } = this.#context;
+		if (ownership.wornNow().size > 0) await retries.run("end the periods of wearers", this.#endFinished);
+	}
+
+	readonly #endFinished = coalesce(() =>
+		this.wearers.endFinished(this.#context.ownership.wornNow(), this.#running),
+	);
 
 	/** Stores the offsets of the recorded devices that are connected to this node. */
 	readonly #storeOffsets = coalesce(async () => {

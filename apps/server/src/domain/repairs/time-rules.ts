@@ -59,6 +59,7 @@ export const TIME_RULES = {
 	"sensor_grants.grants": moveGrants,
 	"sensors.public_sharing": moveGrants,
 	"sensors.link_sharing": moveGrants,
+	"sensors.wearers": moveGrants,
 	"thresholds.pending": WITH_ANNOUNCEMENT,
 	"thresholds.state_details": WITH_ANNOUNCEMENT,
 } as const satisfies { readonly [Key in Column]?: Rule | typeof WITH_SAMPLES | typeof WITH_ANNOUNCEMENT };

@@ -40,7 +40,7 @@ export function reportsPart(
 		annotations: rooms.annotations,
 		ownership: sensorIndex.ownership,
 		recordings: recordings.recordings,
-		registry: sensorIndex.registry,
+		participants: sessions.participants,
 		sessions: sessions.sessions,
 		store: rooms.store,
 	});

@@ -1,15 +1,14 @@
-import type { Annotation } from "@sensocto/protocol";
+import { type Annotation, SensoctoError } from "@sensocto/protocol";
 import { rangeOf } from "@sensocto/results";
 import type { Clock } from "@sensocto/supervision";
 import { type Identity, personOf } from "../../policy/identity.ts";
 import { may, readsAllResults, readsBetween } from "../../policy/may.ts";
 import type { Recordings } from "../recordings/recordings.ts";
+import type { Participants } from "../recordings/sessions/participants.ts";
 import type { Attendee, SessionFilter, Sessions } from "../recordings/sessions/sessions.ts";
 import type { Annotations } from "../rooms/annotations/annotations.ts";
 import type { RoomStore } from "../rooms/room-store.ts";
 import type { Ownership } from "../sensor-index/ownership.ts";
-import type { Registry } from "../sensor-index/registry.ts";
-import type { SensorRecord } from "../sensor-index/sensor-record.ts";
 import { type Attendance, type Member, SENSOR_PREFIX, type Subject, subjectOf } from "./subjects.ts";
 
 /** Dependencies of {@link ReportAccess}. */
@@ -19,8 +18,8 @@ export interface ReportAccessContext {
 	readonly identityOf: (personId: string) => Identity;
 	readonly annotations: Pick<Annotations, "ofSensor" | "read">;
 	readonly ownership: Pick<Ownership, "resource">;
-	readonly recordings: Pick<Recordings, "findPlain" | "rows">;
-	readonly registry: Pick<Registry<SensorRecord>, "lookup">;
+	readonly recordings: Pick<Recordings, "rows">;
+	readonly participants: Pick<Participants, "of">;
 	readonly sessions: Pick<Sessions, "attendedBy" | "get" | "heldIn" | "newestOf">;
 	readonly store: Pick<RoomStore, "resource">;
 }
@@ -33,17 +32,19 @@ export class ReportAccess {
 		this.#context = context;
 	}
 
-	/** Returns a session, or a plain recording of the reader's. @throws SensoctoError `session_not_found` */
+	/**
+	 * Returns a session, a plain recording of the reader's, or the reader's own part of one in which they have worn a sensor.
+	 * @throws SensoctoError `session_not_found`
+	 */
 	async open(who: Identity, id: string): Promise<Subject> {
-		const { accountOf, clock, recordings, registry, sessions } = this.#context;
-		const account = await accountOf(who);
-		const recording = account === null ? undefined : await recordings.findPlain(account, id);
-		if (recording === undefined) return subjectOf(await sessions.get(who, id), clock.now());
-		const { from, name, sensors, to } = recording;
-		// One account can own the sensors of many people, so each sensor stands alone.
-		const participants = sensors
-			.filter((sensorId) => this.#reads(who, sensorId, { from, to }))
-			.map((each) => ({ user_id: null, name: registry.lookup(each)?.name ?? each, sensors: [each] }));
+		const { accountOf, clock, recordings, sessions } = this.#context;
+		const row = await recordings.rows.find(id);
+		if (row?.kind !== "plain") return subjectOf(await sessions.get(who, id), clock.now());
+		const isOwn = row.owner_id === (await accountOf(who));
+		const [all] = await this.#context.participants.of(who, [row]);
+		const participants = all!.filter(({ user_id }) => isOwn || user_id === personOf(who)?.id);
+		if (!isOwn && participants.length === 0) throw new SensoctoError("session_not_found", { id });
+		const [name, from, to] = [row.name, row.from_at.toISOString(), row.to_at?.toISOString() ?? null];
 		const phases = [{ name, from, to, paced: false }];
 		return subjectOf({ id, name, from, to, room_id: null, participants, phases }, clock.now());
 	}
@@ -57,7 +58,9 @@ export class ReportAccess {
 	shown(who: Identity, { members, roomId }: Subject): readonly Member[] {
 		const { ownership, store } = this.#context;
 		if (roomId === null || readsAllResults(who, store.resource(roomId))) return members;
-		return members.filter(({ sensors }) => sensors.every((id) => may(who, "share", ownership.resource(id))));
+		const isOwn = ({ sensors, userId }: Member): boolean =>
+			userId === personOf(who)?.id || sensors.every((id) => may(who, "share", ownership.resource(id)));
+		return members.filter(isOwn);
 	}
 
 	/** Returns the group for a person's part, which is handed to that person: only those whom the person may read too. */
@@ -80,10 +83,9 @@ export class ReportAccess {
 		const { clock, sessions } = this.#context;
 		if (roomId === null) return [];
 		const before = new Date(outline.from);
-		const older =
-			person.userId === null
-				? sessions.heldIn(who, roomId, before)
-				: sessions.attendedBy(who, { personId: person.userId }, { before });
+		const older = person.id.startsWith(SENSOR_PREFIX)
+			? sessions.heldIn(who, roomId, before)
+			: sessions.attendedBy(who, { personId: person.id }, { before });
 		const found: Subject[] = [];
 		for await (const session of older) {
 			const subject = subjectOf(session, clock.now());
@@ -144,7 +146,9 @@ export class ReportAccess {
 			for (const note of found) notes.set(note.id, note);
 		};
 		if (roomId !== null) add(await annotations.read(who, roomId, range));
-		else for (const { sensors } of members) add(await annotations.ofSensor(who, sensors[0]!, range));
+		else
+			for (const id of members.flatMap(({ sensors }) => sensors))
+				add(await annotations.ofSensor(who, id, range));
 		const isPhaseStart = ({ at, data }: Annotation): boolean =>
 			outline.phases.some(({ from, name }) => Date.parse(from) === at && name === data.text);
 		const isByHost = ({ author }: Annotation): boolean =>

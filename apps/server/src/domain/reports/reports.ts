@@ -12,7 +12,7 @@ import { memberSignals, type Reader, readerOf } from "./member-signals.ts";
 import { type Analysed, type ResultOptions, stepOf } from "./person-results.ts";
 import type { ReportAccess } from "./report-access.ts";
 import { analyseUncached, getAll, type SessionResults } from "./session-results.ts";
-import { type Attendance, findMember, type Member, type Subject } from "./subjects.ts";
+import { type Attendance, findMember, type Member, SENSOR_PREFIX, type Subject } from "./subjects.ts";
 
 /** Returns the maximum length of a report of this many sensors, in hours. */
 export const maxHours = (sensors: number): number => Math.min(24, 500 / sensors);
@@ -82,7 +82,9 @@ export class Reports {
 			this.#analyse(reader, measured, { detrend, step_ms }),
 		]);
 		// A participant without data stays in the report, but a weather station does not.
-		const people = analysed.filter(({ hasSignals }, index) => hasSignals || shown[index]!.userId !== null);
+		const people = analysed.filter(
+			({ hasSignals }, index) => hasSignals || !shown[index]!.id.startsWith(SENSOR_PREFIX),
+		);
 		return {
 			...outline,
 			room_id: roomId,

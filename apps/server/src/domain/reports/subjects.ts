@@ -60,8 +60,8 @@ export function subjectOf(
 		},
 		roomId: room_id,
 		plan,
-		members: participants.map(({ name, sensors, user_id }) => ({
-			id: user_id ?? `${SENSOR_PREFIX}${sensors[0]}`,
+		members: participants.map(({ name, name_id, sensors, user_id }) => ({
+			id: user_id ?? name_id ?? `${SENSOR_PREFIX}${sensors[0]}`,
 			userId: user_id,
 			name,
 			sensors,

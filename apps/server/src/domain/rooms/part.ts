@@ -100,6 +100,7 @@ export function roomsPart(
 		refreshValues: async (id) => (sensorIndex.registry.lookup(id)?.remote ? mirrors.refresh() : undefined),
 	});
 	sensorIndex.ownership.onPurged((sensorId) => store.forgetSensor(sensorId));
+	sensorIndex.ownership.onWearers((sensorId) => store.wearersChanged(sensorId));
 	sensorIndex.audience.roomsInReach = (personId) => store.inReachOf(personId);
 	const grants = new GrantStore({
 		...sensorIndex,

@@ -297,6 +297,11 @@ export class RoomStore implements Worker {
 		this.#emit(room, event);
 	}
 
+	/** Notifies the listeners of a sensor's rooms that its wearers have changed. Each node does so for itself. */
+	wearersChanged(sensorId: string): void {
+		for (const room of this.ofSensor(sensorId)) this.#emit(room, { kind: "sharing changed", sensorId });
+	}
+
 	/** Removes a sensor from all rooms in memory, after it has been deleted from the database. */
 	forgetSensor(sensorId: string): void {
 		for (const room of this.ofSensor(sensorId))

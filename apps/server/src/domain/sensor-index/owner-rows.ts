@@ -26,6 +26,7 @@ export type OwnerRow = Pick<
 	| "replay"
 	| "visibility"
 	| "was_withdrawn"
+	| "wearers"
 >;
 
 /** The original sensor of a replay, and the part of its history that is replayed. */
@@ -73,6 +74,7 @@ export class OwnerRows {
 				"link_sharing",
 				"replay",
 				"was_withdrawn",
+				"wearers",
 			]);
 		return (ids === undefined ? all : all.where(sql<boolean>`external_id = any(${ids})`)).execute();
 	}

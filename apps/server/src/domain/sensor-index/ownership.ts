@@ -1,10 +1,11 @@
+import { isDeepStrictEqual } from "node:util";
 import { ListenerSet } from "@sensocto/protocol";
 import type { Kysely } from "kysely";
 import type { Logger } from "pino";
 import type { Schema } from "../../infrastructure/database/schema.ts";
 import { PendingWrites } from "../../infrastructure/pending-writes.ts";
 import { SetIndex } from "../../infrastructure/set-index.ts";
-import type { LinkSharing, Sharing } from "../../policy/grants.ts";
+import type { LinkSharing, Sharing, Wearing } from "../../policy/grants.ts";
 import { type Identity, isGuestId, personOf } from "../../policy/identity.ts";
 import type { SensorResource, Visibility } from "../../policy/resources.ts";
 import type { RoomResource } from "../../policy/rooms.ts";
@@ -21,6 +22,7 @@ interface Owned extends SensorResource {
 	readonly rooms: Map<RoomResource, Sharing>;
 	publicSharing?: Sharing | undefined;
 	linkSharing?: LinkSharing | undefined;
+	wearers?: readonly Wearing[] | undefined;
 	wasWithdrawn?: boolean;
 	original?: SensorResource;
 	replayed?: NonNullable<SensorResource["replayed"]>;
@@ -80,11 +82,14 @@ export class Ownership {
 	readonly #context: OwnershipContext;
 	readonly #owned = new Map<string, Owned>();
 	readonly #byOwner = new SetIndex<string, string>();
+	readonly #byWearer = new SetIndex<string, string>();
+	readonly #wornNow = new Set<string>();
 	readonly #publicIds = new Set<string>();
 	readonly #formulas = new Map<string, SensorResource>();
 	readonly #formulasByAuthor = new SetIndex<string, string>();
 	readonly #goneListeners = new ListenerSet<[sensorId: string]>();
 	readonly #ownerListeners = new ListenerSet<[sensorId: string]>();
+	readonly #wearerListeners = new ListenerSet<[sensorId: string]>();
 	/** Sensor claims whose database write is still pending. They already count towards quotas. */
 	readonly #claiming = new Set<{ readonly id: string; readonly owner: string }>();
 	#computed: (sensorId: string) => SensorResource | undefined = () => undefined;
@@ -121,9 +126,11 @@ export class Ownership {
 			// The history writer inserts the row of a guest's sensor without an owner. Keep the owner in memory, since it is
 			// about to be stored.
 			if (owner === null && this.unsaved.has(id)) continue;
+			const { wearers } = this.resource(id);
 			this.#apply(row);
 			if (owner !== before) this.#ownerListeners.emit(id);
 			this.audience.sensorChanged(id);
+			if (!isDeepStrictEqual(wearers, row.wearers ?? undefined)) this.#wearerListeners.emit(id);
 		}
 		const found = new Set(rows.map(({ external_id }) => external_id));
 		return ids.filter((id) => !found.has(id));
@@ -350,6 +357,21 @@ export class Ownership {
 		return [...new Set([...this.#byOwner.get(personId), ...claiming])];
 	}
 
+	/** Returns the ids of the sensors that were ever assigned to a person or a name. */
+	wornBy(wearerId: string): string[] {
+		return [...this.#byWearer.get(wearerId)];
+	}
+
+	/** Returns the ids of the sensors that have an open assignment. */
+	wornNow(): ReadonlySet<string> {
+		return this.#wornNow;
+	}
+
+	/** Subscribes to changes of any sensor's wearers. Returns a function that unsubscribes. */
+	onWearers(listener: (sensorId: string) => void): () => void {
+		return this.#wearerListeners.add(listener);
+	}
+
 	/** Clears the owner of a deleted account's sensors. The removed sensors keep their entries until they are purged. */
 	release(personId: string): void {
 		for (const id of [...this.#byOwner.get(personId)]) {
@@ -375,6 +397,7 @@ export class Ownership {
 		const { id, unfollow } = sensor;
 		unfollow?.();
 		this.#own(sensor, null);
+		this.#setWearers(sensor, undefined);
 		this.#owned.delete(id);
 		this.#publicIds.delete(id);
 		this.unsaved.delete(id);
@@ -399,6 +422,7 @@ export class Ownership {
 		sensor.publicSharing = public_sharing ?? undefined;
 		sensor.linkSharing = row.link_sharing ?? undefined;
 		sensor.wasWithdrawn = row.was_withdrawn;
+		this.#setWearers(sensor, row.wearers ?? undefined);
 		if (replay !== null) this.#link(sensor, replay as ReplayLink);
 	}
 
@@ -441,6 +465,13 @@ export class Ownership {
 		// A replay can be purged while its link is being stored.
 		if (visibility === "public" && this.#owned.has(sensor.id)) this.#publicIds.add(sensor.id);
 		else this.#publicIds.delete(sensor.id);
+	}
+
+	#setWearers(sensor: Owned, wearers: readonly Wearing[] | undefined): void {
+		for (const { wearerId } of sensor.wearers ?? []) this.#byWearer.delete(wearerId ?? "", sensor.id);
+		for (const { wearerId } of wearers ?? []) if (wearerId !== null) this.#byWearer.add(wearerId, sensor.id);
+		this.#wornNow[wearers?.some(({ period }) => period.until === null) ? "add" : "delete"](sensor.id);
+		sensor.wearers = wearers;
 	}
 
 	#own(sensor: Owned, owner: string | null): void {

@@ -24,6 +24,7 @@ interface Sensors {
 	ownedBy(personId: string): string[];
 	publicIds(): Iterable<string>;
 	resource(id: string): SensorResource;
+	wornBy(personId: string): string[];
 }
 
 /** A room with the state of each sensor that is or was shared with it. */
@@ -81,6 +82,7 @@ export class SensorAudience {
 		const sensors = this.#sensors;
 		const ids = new Set([
 			...sensors.ownedBy(person.id),
+			...sensors.wornBy(person.id),
 			...sensors.formulaIds(person.id),
 			...sensors.publicIds(),
 		]);
@@ -134,7 +136,9 @@ export class SensorAudience {
 		return {
 			lists: (id, attributeId, lastMs) => listsSignal(who, sensors.resource(id), attributeId, lastMs),
 			isPersonal: () =>
-				sensors.ownedBy(personId).some(hasResumed) || [...this.roomsInReach(personId)].some(joinedLate),
+				sensors.wornBy(personId).length > 0 ||
+				sensors.ownedBy(personId).some(hasResumed) ||
+				[...this.roomsInReach(personId)].some(joinedLate),
 		};
 	}
 }

@@ -9,6 +9,7 @@ import type { PracticePlans } from "../../domain/practice/practice-plans.ts";
 import type { PracticeRooms } from "../../domain/practice/practice-rooms.ts";
 import type { Quotas } from "../../domain/quotas/quotas.ts";
 import type { Attendees } from "../../domain/recordings/sessions/attendees.ts";
+import type { Wearers } from "../../domain/recordings/wearers.ts";
 import type { Joiner, Memberships } from "../../domain/rooms/memberships.ts";
 import type { Room } from "../../domain/rooms/room.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
@@ -33,6 +34,7 @@ export interface GuestMergeContext {
 	readonly quotas: Pick<Quotas, "receive">;
 	readonly memberships: Pick<Memberships, "inheritJoining" | "join" | "setRole">;
 	readonly store: Pick<RoomStore, "of">;
+	readonly wearers: Pick<Wearers, "transfer">;
 }
 
 /**
@@ -76,6 +78,7 @@ async function merge(context: GuestMergeContext, guestId: string, user: User): P
 	}
 	await practice.transfer(guestId, user.id);
 	await context.plans.transfer(guestId, user.id);
+	await context.wearers.transfer(guestId, user.id);
 	await context.attendees.transfer(guestId, user.id, async () => {
 		for (const sensorId of ownership.ownedBy(guestId))
 			await ownership.change(sensorId, { owner: user.id, isSamePerson: true });

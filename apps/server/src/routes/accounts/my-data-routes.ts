@@ -2,6 +2,7 @@ import { myDataSchema } from "@sensocto/protocol/schemas";
 import type { Me } from "../../accounts/me.ts";
 import type { OwnSensors } from "../../domain/privacy/own-sensors.ts";
 import type { Quotas } from "../../domain/quotas/quotas.ts";
+import type { Wearers } from "../../domain/recordings/wearers.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { AuditLog } from "../../storage/audit/audit-log.ts";
 
@@ -12,10 +13,14 @@ interface MyDataRoutesContext {
 	readonly me: Me;
 	readonly ownSensors: OwnSensors;
 	readonly quotas: Pick<Quotas, "usage">;
+	readonly wearers: Pick<Wearers, "wornBy">;
 }
 
 /** The "My data" overview, for users and guests. */
-export function myDataRoutes(app: TypedApp, { audit, me, ownSensors, quotas }: MyDataRoutesContext): void {
+export function myDataRoutes(
+	app: TypedApp,
+	{ audit, me, ownSensors, quotas, wearers }: MyDataRoutesContext,
+): void {
 	app.get(
 		"/api/me/data",
 		{
@@ -32,7 +37,13 @@ export function myDataRoutes(app: TypedApp, { audit, me, ownSensors, quotas }: M
 			const sensorIds = sensors.map(({ sensor_id }) => sensor_id);
 			const reads = await audit.readsOf(sensorIds, id, MAX_ENTRIES);
 			const changes = await audit.changesOf(sensorIds, id, MAX_ENTRIES);
-			return { sensors, reads, changes, usage: await quotas.usage(identity) };
+			return {
+				sensors,
+				worn: wearers.wornBy(identity, id),
+				reads,
+				changes,
+				usage: await quotas.usage(identity),
+			};
 		},
 	);
 }

@@ -50,6 +50,7 @@ export function accountRoutesPart({ clock, config, parts }: Base, server: Server
 	});
 	const linking = { authenticator, guests, guestStore, links, me };
 	const { attendees } = server.sessions;
+	const { wearers } = server.recordings.recordings;
 	const sessionEnd = (roomId: string): number | null => server.sessions.running.plannedEnd(roomId);
 	const phones = new PairedPhones({ ...moving, idResolver, sessionEnd, tokens, sharing: rooms.sharing });
 	const pairing = { audit, clock, me, phones, store: rooms.store };
@@ -131,8 +132,9 @@ export function accountRoutesPart({ clock, config, parts }: Base, server: Server
 				memberships: rooms.memberships,
 				plans: practice.plans,
 				practice: practice.rooms,
+				wearers,
 			});
-			await myDataRoutes(app, { audit, me, quotas, ownSensors: privacy.ownSensors });
+			await myDataRoutes(app, { audit, me, quotas, wearers, ownSensors: privacy.ownSensors });
 		},
 	});
 }

@@ -34,10 +34,11 @@ export async function recordingRoutes(
 	{ account, ownership, recordings, idResolver, store }: RecordingRoutesContext,
 ): Promise<void> {
 	/** Omits the sensors whose data was withdrawn from the caller. */
-	const shown = (who: Identity, recording: Recording): Recording => ({
-		...recording,
-		sensors: recording.sensors.filter((id) => may(who, "see past", ownership.resource(id))),
-	});
+	const shown = (who: Identity, recording: Recording): Recording => {
+		const sensors = recording.sensors.filter((id) => may(who, "see past", ownership.resource(id)));
+		const wearers = recordings.wearers.of(who, recording.id, sensors);
+		return { ...recording, sensors, ...(wearers.length > 0 && { wearers }) };
+	};
 
 	app.get(
 		"/api/recordings",
@@ -67,7 +68,7 @@ export async function recordingRoutes(
 				response: answer,
 			},
 		},
-		async ({ body: { follow_room, from, name, sensors, to }, identity }) => {
+		async ({ body: { follow_room, from, name, sensors, to, wearers }, identity }) => {
 			const owner = await account(identity);
 			const follows = follow_room === undefined ? undefined : store.find(follow_room.toLowerCase());
 			if (follow_room !== undefined && (follows === undefined || !may(identity, "see", follows)))
@@ -80,10 +81,14 @@ export async function recordingRoutes(
 				name,
 				sensors: ids,
 				follows,
+				assignments: recordings.wearers.checkAll(identity, wearers, {
+					room_id: null,
+					followed_room_id: follows?.id ?? null,
+				}),
 				...(from !== undefined && { from: Date.parse(from) }),
 				...(to && { to: Date.parse(to) }),
 			});
-			return { recording };
+			return { recording: shown(identity, recording) };
 		},
 	);
 

@@ -35,6 +35,7 @@ export function roomRoutesPart({ clock, config, parts, retries }: Base, server: 
 	const { remoteRooms, views } = server.roomEndpoints;
 	const { inbox, plans, restricted } = server.practice;
 	const { participants, sessions } = server.sessions;
+	const { wearers } = server.recordings.recordings;
 	const { ownership, idResolver } = server.sensorIndex;
 	const audit = server.audit.log;
 	const { peerLinks } = server.iroh;
@@ -83,9 +84,9 @@ export function roomRoutesPart({ clock, config, parts, retries }: Base, server: 
 			});
 			await routesOnOwner(app, IROH_CLAIM, (own) => ticketRoutes(own, ticketContext));
 			await memberRoutes(app, { guests, me, memberships, rows, sharing, store, waiting });
-			sharingRoutes(app, { me, ownership, idResolver, sharing, store });
+			sharingRoutes(app, { me, ownership, idResolver, sharing, store, wearers });
 			await sensorTypeRoutes(app, { store, sensorTypes: roomSensorTypes.sensorTypes });
-			await sessionRoutes(app, { me, sessions, store });
+			await sessionRoutes(app, { me, sessions, store, wearers });
 			practiceRoutes(app, { clock, inbox, me, participants, practiceSharing, restricted, sessions, store });
 			planRoutes(app, { audit, me, plans, store });
 			await routesOnOwner(app, SIMULATOR_CLAIM, (own) =>

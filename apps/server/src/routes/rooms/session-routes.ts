@@ -7,6 +7,7 @@ import {
 } from "@sensocto/protocol/schemas";
 import { z } from "zod";
 import type { Sessions } from "../../domain/recordings/sessions/sessions.ts";
+import type { Wearers } from "../../domain/recordings/wearers.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";
@@ -20,6 +21,7 @@ export interface SessionRoutesContext {
 	};
 	readonly sessions: Sessions;
 	readonly store: Pick<RoomStore, "get" | "of">;
+	readonly wearers: Pick<Wearers, "checkAll">;
 }
 
 const tags = ["sessions"];
@@ -33,7 +35,7 @@ const done = { 200: doneSchema };
 /** Registers the routes of sessions. Only a room's hosts, or a person who practises, can start and change them. */
 export async function sessionRoutes(
 	app: TypedApp,
-	{ me, sessions, store }: SessionRoutesContext,
+	{ me, sessions, store, wearers }: SessionRoutesContext,
 ): Promise<void> {
 	app.get(
 		"/api/sessions",
@@ -85,10 +87,15 @@ export async function sessionRoutes(
 			config: { permission: "room:guide", audit: "start a session" },
 			schema: { summary: "Start a session", tags, params: roomParams, body: newSessionSchema, response: one },
 		},
-		async ({ body: { name, plan }, identity, params: { id } }) => {
+		async ({ body, identity, params: { id } }) => {
 			const room = store.get(id);
 			room.require("sessions");
-			const started = await sessions.start(room, room.practiceOf ?? (await me.account(identity)), name, plan);
+			const hostId = room.practiceOf ?? (await me.account(identity));
+			const assignments = wearers.checkAll(identity, body.wearers, {
+				room_id: room.id,
+				followed_room_id: null,
+			});
+			const started = await sessions.start(room, hostId, body.name, body.plan, undefined, assignments);
 			return { session: await sessions.get(identity, started) };
 		},
 	);

@@ -2,6 +2,7 @@ import { SensoctoError } from "@sensocto/protocol";
 import { doneSchema, shownAudienceSchema } from "@sensocto/protocol/schemas";
 import { z } from "zod";
 import type { Me } from "../../accounts/me.ts";
+import type { Wearers } from "../../domain/recordings/wearers.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import type { RoomSharing } from "../../domain/rooms/sharing/room-sharing.ts";
 import type { Ownership } from "../../domain/sensor-index/ownership.ts";
@@ -18,6 +19,7 @@ interface SharingRoutesContext {
 	readonly idResolver: Pick<SensorIdResolver, "resolveForReading" | "resolveVisible">;
 	readonly sharing: RoomSharing;
 	readonly store: Pick<RoomStore, "get">;
+	readonly wearers: Pick<Wearers, "withdraw">;
 }
 
 const tags = ["rooms"];
@@ -41,7 +43,7 @@ const FOR_ANY_ROOM =
 /** Routes that share sensors with rooms, pause sharing and withdraw data. */
 export function sharingRoutes(
 	app: TypedApp,
-	{ me, ownership, idResolver, sharing, store }: SharingRoutesContext,
+	{ me, ownership, idResolver, sharing, store, wearers }: SharingRoutesContext,
 ): void {
 	app.post(
 		"/api/rooms/:id/sensors/:sensor",
@@ -154,14 +156,16 @@ export function sharingRoutes(
 			config: { permission: "self:see", audit: "take own sensors out of a room" },
 			schema: {
 				summary: "Withdraw all my sensors and their data from a room",
-				description: FOR_ANY_ROOM,
+				description: `Also withdraws the periods in which I have worn other people's sensors there. ${FOR_ANY_ROOM}`,
 				tags,
 				params: roomParams,
 				response: done,
 			},
 		},
 		async ({ identity, params }) => {
-			await sharing.withdrawAll((await me.view(identity)).id, params.id);
+			const { id } = await me.view(identity);
+			await wearers.withdraw(id, params.id.toLowerCase());
+			await sharing.withdrawAll(id, params.id);
 			return { ok: true };
 		},
 	);

@@ -22,6 +22,7 @@ import { sensorRoutes } from "./sensor-routes.ts";
 import { statisticsRoutes } from "./statistics-routes.ts";
 import { streamRoutes } from "./stream-routes.ts";
 import { thresholdRoutes } from "./threshold-routes.ts";
+import { wearerRoutes } from "./wearer-routes.ts";
 
 const ALARM_TESTS_PER_MINUTE = 10;
 
@@ -88,6 +89,7 @@ export function sensorRoutesPart({ clock, config, parts }: Base, server: ServerP
 				thresholds: thresholds.thresholds,
 				account: (who) => me.account(who),
 			});
+			wearerRoutes(app, { me, recordings: server.recordings.recordings });
 			controlRoutes(app, clock, server.controls);
 			clockRoutes(app, { directory, sensorRemovals, repairs: repairs.repairs });
 			await repairRoutes(app, repairs.repairs, opener);

@@ -97,7 +97,7 @@ export const APPLY_LATER: readonly string[] = [
 		from room_annotations t, ${entries("room_annotations", DELETED)} where ${MATCHES.room_annotations} and t.audience = 'room'`,
 	`${remove("room_annotations")} and t.audience <> 'room'`,
 
-	update("sensors", copied("visibility public_sharing link_sharing was_withdrawn")),
+	update("sensors", copied("visibility public_sharing link_sharing wearers was_withdrawn")),
 	update(
 		"sensors",
 		copied("owner_id guest_id"),

@@ -45,7 +45,7 @@ const DELETED_WITH_ROW: Record<string, string> = {
 	sensor_attribute_chunks: "j",
 	sensor_attributes: "attribute_id attribute_type unit display_name derived_from",
 	sensors:
-		"external_id sensor_type mac_address reported_mac_address configuration source guest_id replay public_sharing link_sharing",
+		"external_id sensor_type mac_address reported_mac_address configuration source guest_id replay public_sharing link_sharing wearers",
 	session_results: "variant fingerprint source_hours",
 	sessions: "token ip_address user_agent impersonated_by",
 	threshold_arrivals: "arrivals",

@@ -1,6 +1,6 @@
 import type { ColumnType, Generated } from "kysely";
 import type { Stamp, Stamped } from "../../infrastructure/database/schema.ts";
-import type { LinkSharing, Sharing } from "../../policy/grants.ts";
+import type { LinkSharing, Sharing, Wearing } from "../../policy/grants.ts";
 import type { StoredClock } from "./stored-clock.ts";
 import type { RunEnds } from "./write/run-ends.ts";
 
@@ -74,6 +74,7 @@ export interface SensorsTable extends Stamped {
 	/** The grants to everyone. Null means one grant of all times. */
 	public_sharing: ColumnType<Sharing | null, never, string | null>;
 	link_sharing: ColumnType<LinkSharing | null, never, string | null>;
+	wearers: ColumnType<Wearing[] | null, never, string | null>;
 	/** Whether the sensor was ever withdrawn from a room. A trigger sets it. */
 	was_withdrawn: ColumnType<boolean, never, never>;
 	provenance: Provenance;

@@ -94,7 +94,11 @@ export class RoomChannel implements Channel, Attendee {
 			if (this.#context.isLive) this.#socket.push("access_ended", { room_id });
 			return this.#end();
 		}
-		if ("sensorId" in event) return this.#announce(event.sensorId);
+		if ("sensorId" in event) {
+			this.#announce(event.sensorId);
+			// The session lists the sensors' wearers.
+			return this.pushSession();
+		}
 		// Settings and roles decide which sensors the client may see.
 		if (event.kind === "changed" || ("personId" in event && event.personId === this.person.id))
 			for (const id of this.#room.sensors.keys()) this.#announce(id);

@@ -230,9 +230,8 @@ export async function checkPeople(world: World, name: string): Promise<void> {
 		const listed = person.recent_sessions.map(({ id }) => id);
 		const isRead = (sensor: string, step: number): boolean =>
 			model.sensors.get(sensor)!.owner === other && model.reads(name, sensor, step);
-		// Every sensor measures breathing, so a host's sensors count as one person only if there is just one.
-		const isOnePerson = ({ sensors, starter }: World["sessions"][number]): boolean =>
-			(starter !== other && !model.rooms[0]!.isHost(other)) ||
+		// Every sensor measures breathing, so an owner's sensors count as one person only if there is just one.
+		const isOnePerson = ({ sensors }: World["sessions"][number]): boolean =>
 			sensors.filter((sensor) => model.sensors.get(sensor)!.owner === other).length < 2;
 		const inGroup = (hosted.includes(model.rooms[0]!) ? world.sessions : [])
 			.filter(isOnePerson)

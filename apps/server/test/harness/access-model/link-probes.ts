@@ -104,6 +104,7 @@ export class LinkProbe {
 			// A phone's default name contains its owner's.
 			if (marker.kind === "person") return marker.name.person !== this.#creator;
 			if (marker.sensor !== this.#sensor) return true;
+			if (marker.kind === "sample" && this.#world.model.wornAt(marker.sensor, marker.step)) return true;
 			if (marker.kind === "sample") return marker.attribute !== SIGNAL || this.#hidden.has(marker.step);
 			return marker.kind !== "name" && marker.kind !== "ID";
 		});
@@ -112,6 +113,6 @@ export class LinkProbe {
 }
 
 function isStopped({ model }: World, sensor: string): boolean {
-	const { isPublicStopped, visibility } = model.sensors.get(sensor)!;
-	return isPublicStopped || visibility === "private";
+	const { isPublicStopped, visibility, worn } = model.sensors.get(sensor)!;
+	return isPublicStopped || visibility === "private" || worn.some(({ isOpen }) => isOpen);
 }

@@ -30,6 +30,19 @@ export interface ModelSensor {
 	isPublicStopped: boolean;
 	/** Whether the sensor was ever withdrawn from a room. */
 	wasWithdrawn: boolean;
+	/** The periods in which another person has worn it, oldest first. */
+	readonly worn: Worn[];
+}
+
+/** A recording in which a sensor is assigned to a member of a room. */
+interface Worn {
+	readonly id: string;
+	readonly starter: string;
+	readonly wearer: string;
+	readonly room: ModelRoom;
+	readonly steps: Set<number>;
+	audience: "none" | "hosts" | "members";
+	isOpen: boolean;
 }
 
 /** The relation between a sensor and its owner's practice room. */
@@ -270,6 +283,7 @@ export class AccessModel {
 					unpublished: new Set(),
 					isPublicStopped: false,
 					wasWithdrawn: false,
+					worn: [],
 				},
 			]),
 		);
@@ -305,6 +319,12 @@ export class AccessModel {
 
 	/** Whether a person may get a sample of this step as the sensor's latest value. */
 	seesLatest(name: string, sensor: string, step: number): boolean {
+		const { owner, worn } = this.sensors.get(sensor)!;
+		const open = worn.find(({ isOpen }) => isOpen);
+		const isOfOpen = step === Number.POSITIVE_INFINITY || open?.steps.has(step);
+		if (open !== undefined && name !== owner && !this.#admits(name, sensor, open)) return false;
+		if (open !== undefined && isOfOpen && this.#wears(name, sensor, open)) return true;
+		if (!isOfOpen && this.#isKeptFrom(name, sensor, step)) return false;
 		if (this.#seesAsAdmin(name, sensor)) {
 			// A latest value from a stop is withheld only where a room has resumed.
 			if (this.#stoppedShares(sensor).every(({ openedAt }) => step >= openedAt!)) return true;
@@ -321,17 +341,43 @@ export class AccessModel {
 	 * @param isAttached Whether the owner has attached them to the room, for everyone who is or will be in it.
 	 */
 	reads(name: string, sensor: string, step: number, isAttached = false): boolean {
+		if (this.#isKeptFrom(name, sensor, step)) return false;
+		const worn = this.wornAt(sensor, step);
+		if (worn !== undefined && this.#wears(name, sensor, worn)) return true;
 		if (this.#practiceSteps(name, sensor).has(step)) return true;
 		if (this.#readsAsAdmin(name, sensor, step)) return true;
 		return this.#decide(name, sensor, step, (room, share) => room.shows(name, share, step, isAttached));
 	}
 
 	readsAny(name: string, sensor: string, isAttached = false): boolean {
+		if (this.sensors.get(sensor)!.worn.length > 0)
+			return [...Array(this.step + 1).keys()].some((step) => this.reads(name, sensor, step, isAttached));
 		if (this.#practiceSteps(name, sensor).size > 0) return true;
 		for (let step = 0; step <= this.step; step++) if (this.#readsAsAdmin(name, sensor, step)) return true;
 		return this.#decide(name, sensor, Number.POSITIVE_INFINITY, (room, share) =>
 			[...share.covered.keys()].some((step) => room.shows(name, share, step, isAttached)),
 		);
+	}
+
+	wornAt(sensor: string, step: number): Worn | undefined {
+		return this.sensors.get(sensor)!.worn.find(({ steps }) => steps.has(step));
+	}
+
+	#wears(name: string, sensor: string, { wearer }: Worn): boolean {
+		return name === wearer && this.isActive(name) && this.sensors.get(sensor)!.visibility !== "private";
+	}
+
+	/** Whether the wearer lets a person read a period, as far as a grant does. */
+	#admits(name: string, sensor: string, { audience, room, wearer }: Worn): boolean {
+		if (name === wearer) return true;
+		if (audience === "none" || !this.#counts(room, sensor)) return false;
+		return room.isHost(name) || (audience === "members" && room.has(name) && !room.uninvited.has(name));
+	}
+
+	#isKeptFrom(name: string, sensor: string, step: number): boolean {
+		const worn = this.wornAt(sensor, step);
+		if (worn === undefined || this.#admits(name, sensor, worn)) return false;
+		return worn.audience === "none" || name !== this.sensors.get(sensor)!.owner;
 	}
 
 	/** Whether a person hosts a room with which another person shares their practice of all these steps. */
@@ -424,7 +470,9 @@ export class AccessModel {
 	/** Whether a note about a sensor was written for a room through which a person reads the sensor. */
 	#isReached(name: string, sensor: string, { author, room, sharedIn, step }: ModelNote): boolean {
 		const { owner, visibility } = this.sensors.get(sensor)!;
-		if (name === author || name === owner || this.isAdmin(name)) return true;
+		if (name === author || name === owner) return true;
+		if (this.#isKeptFrom(name, sensor, step)) return false;
+		if (this.isAdmin(name)) return true;
 		if (room !== "lobby") {
 			const wasThere = room.isHost(name) || (room.roles.has(name) && step >= room.joinedAt.get(name)!);
 			if (visibility === "public") return wasThere || this.reads(name, sensor, step);
@@ -479,7 +527,8 @@ export class AccessModel {
 
 	/** Derives the state of the current step. Call it after each operation. */
 	settle(): void {
-		for (const [sensor, { isPublicStopped, privateSteps, unpublished, visibility }] of this.sensors) {
+		for (const [sensor, { isPublicStopped, privateSteps, unpublished, visibility, worn }] of this.sensors) {
+			for (const { isOpen, steps } of worn) if (isOpen) steps.add(this.step);
 			if (visibility === "private") privateSteps.add(this.step);
 			if (visibility === "private" || isPublicStopped) unpublished.add(this.step);
 			for (const room of this.rooms) {

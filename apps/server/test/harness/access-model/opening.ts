@@ -137,6 +137,21 @@ export const STOPS: readonly ScriptedStep[] = [
 	["share", { sensor: "bob" }],
 ];
 
+/** Gil and then Bob wear Ann's sensor. The first check creates a live link to it. */
+export const WEARING: readonly ScriptedStep[] = [
+	["join", { name: "ann" }],
+	["join", { name: "bob" }],
+	["join", { name: "gil" }],
+	["share", { sensor: "ann", check: ["ann"] }],
+	["assign a wearer", { name: "gil" }],
+	["write a note about the sensor", { name: "host" }],
+	["end the wearer's recording", { check: ["bob", "gil"] }],
+	["assign a wearer", { name: "bob", fault: "kill" }],
+	["share a worn period", {}],
+	["withdraw all own sensors", { name: "gil" }],
+	["make public", { check: ["host", "ann", LOCAL] }],
+];
+
 /** The stops of a phone in the orders that have leaked practice. Gil takes each of these brief steps. */
 export const PHONE_STOPS: readonly Operation[] = [
 	"join",

@@ -6,6 +6,7 @@ import { sendAfterGuessLimit } from "./guess-limit.ts";
 import { HOLDER, type ModelNote, type ModelRoom, type ModelSensor, type Share } from "./model.ts";
 import { phoneOperations } from "./phone-practice.ts";
 import { checkDeviceLink, checkPairedPhone } from "./scenes.ts";
+import { wearerOperations } from "./wearers.ts";
 import { GUEST, NAMES, SIGNAL, WITHIN, type World } from "./world.ts";
 
 /** A plan for practice has at most 60 minutes. */
@@ -333,8 +334,11 @@ export function operations(world: World, { index, name, sensor }: Choice) {
 			apply: () => {
 				ownedBy(name).map(withdraw);
 				room.sharedPractice.delete(name);
+				for (const worn of [...model.sensors.values()].flatMap((each) => each.worn))
+					if (worn.wearer === name && worn.room === room) worn.audience = "none";
 			},
 		}),
+		...wearerOperations(world, { index, name, sensor }),
 		"take the sensor out": () =>
 			share?.openedAt !== undefined && {
 				request: [host, "DELETE", `${real.path}/sensors/${id}`],

@@ -123,6 +123,7 @@ export const OTHER_ROUTES: readonly string[] = [
 	"DELETE /api/sensors/:id/rooms/:room",
 	"DELETE /api/sensors/:id/notes",
 	"DELETE /api/sensors/:id/notes/:annotation",
+	"DELETE /api/sensors/:id/wearers/:recording",
 	"PATCH /api/sensors/:id",
 	"PATCH /api/sensors/:id/attributes/:attribute",
 	"PATCH /api/sensors/:id/clock",
@@ -135,6 +136,7 @@ export const OTHER_ROUTES: readonly string[] = [
 	"PUT /api/sensors/:id/links/:other",
 	"PUT /api/sensors/:id/offer",
 	"PUT /api/sensors/:id/recipe",
+	"PUT /api/sensors/:id/wearers/:recording",
 ];
 
 /**

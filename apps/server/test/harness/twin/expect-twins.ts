@@ -17,6 +17,9 @@ vi.setConfig({ testTimeout: 900_000 });
 
 export const HIDDEN = { isHidden: true };
 
+/** The names of a lent sensor's signals are its owner's data, and not the wearer's. */
+export const WORN = { isHidden: true, hasSecretSignal: false };
+
 /** Seconds after which variability, synchrony and the temperature's baseline are known. */
 export const WARM_S = 72;
 

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { timeSchema } from "./response.ts";
 import { type RoomPrivacy, sensorSharingSchema } from "./room-responses.ts";
+import { wornPeriodSchema } from "./wearer-responses.ts";
 
 const ownSensor = z.object({ sensor_id: z.string(), sensor_name: z.string() });
 
@@ -15,6 +16,9 @@ export const myDataSchema = z.object({
 			rooms: z.array(sensorSharingSchema),
 		}),
 	),
+	worn: z
+		.array(wornPeriodSchema)
+		.describe("The periods in which I have worn a sensor of another person, newest first."),
 	reads: z
 		.array(
 			z.object({

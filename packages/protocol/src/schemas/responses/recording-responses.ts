@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { assignmentsSchema, wearerSchema } from "./wearer-responses.ts";
 
 /** Maximum number of sensors in a recording. Equals the limit for a room. */
 const MAX_SENSORS = 1_000;
@@ -11,6 +12,7 @@ export const recordingSchema = z.object({
 	from: z.iso.datetime(),
 	to: z.iso.datetime().nullable().describe("Null while it is still being recorded."),
 	room_id: z.string().optional().describe("Present if the recording is a session of this room."),
+	wearers: z.array(wearerSchema).optional().describe("The assigned sensors. Absent if there are none."),
 });
 
 export type Recording = z.infer<typeof recordingSchema>;
@@ -19,6 +21,7 @@ export type Recording = z.infer<typeof recordingSchema>;
 export const newRecordingSchema = recordingSchema
 	.omit({ id: true, room_id: true })
 	.extend({
+		wearers: assignmentsSchema,
 		sensors: recordingSchema.shape.sensors.max(MAX_SENSORS).default([]),
 		follow_room: z
 			.uuid()

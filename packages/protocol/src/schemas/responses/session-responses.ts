@@ -2,7 +2,7 @@ import { z } from "zod";
 import { PACER_LIMITS } from "../../pacer.ts";
 import { SESSION_LIMITS } from "../../session-limits.ts";
 import { recordingChangeSchema, recordingSchema } from "./recording-responses.ts";
-import type { Wearer } from "./wearer-responses.ts";
+import { assignmentsSchema, type Wearer } from "./wearer-responses.ts";
 
 const within = ([min, max]: readonly [number, number]) => z.number().min(min).max(max);
 
@@ -89,6 +89,12 @@ export const guidedSessionSchema = sessionProgressSchema.extend({
 					.nullable()
 					.describe("A user or guest id. Null if the sensor is not attributed to a person."),
 				name: z.string(),
+				name_id: z
+					.string()
+					.optional()
+					.describe(
+						"Set if the sensors are assigned to a name. Reports and progress use it as the person's id.",
+					),
 				sensors: z.array(z.string()),
 			}),
 		)
@@ -116,6 +122,7 @@ export const newSessionSchema = z.object({
 		(plan) => plan.reduce((sum, { duration_s }) => sum + (duration_s ?? 0), 0) <= SESSION_LIMITS.durationS,
 		{ message: `expected phases of at most ${SESSION_LIMITS.durationS / 3_600} hours in total` },
 	),
+	wearers: assignmentsSchema,
 });
 
 /** Request to change a session. */

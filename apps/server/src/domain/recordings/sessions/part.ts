@@ -41,7 +41,14 @@ export function sessionsPart({ clock, log, parts, retries }: Base, dependencies:
 	const attendees = new Attendees(database.ref);
 	const sessions = new Sessions({ ...shared, attendees, closeReceipt, ownership, phones: rooms.phones });
 	const effects = new SessionEffects({ ...shared, annotations, identityOf, live, log });
-	const running = new RunningSessions({ clock, effects, isLeader: cluster.isLeader, recordings, retries });
+	const running = new RunningSessions({
+		clock,
+		effects,
+		isLeader: cluster.isLeader,
+		recordings,
+		retries,
+		wearers: recordings.wearers,
+	});
 	return parts.make(
 		{ workers: [worker("RunningSessions", () => running)] },
 		{ attendees, participants, running, sessions },

@@ -27,6 +27,7 @@ function setUp(isLeader: boolean) {
 		isLeader: () => isLeader,
 		recordings,
 		retries,
+		wearers: { of: () => [] },
 	});
 	const supervisor = new Supervisor("Sessions", { strategy: "one_for_one", clock }, [
 		{ id: "Retries", create: () => retries },

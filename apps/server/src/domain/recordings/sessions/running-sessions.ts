@@ -9,6 +9,7 @@ import type { Room } from "../../rooms/room.ts";
 import { isSession } from "../recording-rows.ts";
 import type { Recordings } from "../recordings.ts";
 import type { SessionRow } from "../tables.ts";
+import type { Wearers } from "../wearers.ts";
 import type { SessionEffects } from "./session-effects.ts";
 
 /** Interval for adding sensors that started late, in ms. */
@@ -20,6 +21,7 @@ export interface RunningSessionsContext {
 	readonly effects: SessionEffects;
 	readonly isLeader: () => boolean;
 	readonly recordings: Pick<Recordings, "loaded" | "running">;
+	readonly wearers: Pick<Wearers, "of">;
 	readonly retries: Pick<Retries, "run">;
 }
 
@@ -58,7 +60,8 @@ export class RunningSessions implements Worker {
 		const pauses = Object.entries(row.pauses)
 			.filter(([id]) => id === personId || (isHost && room.members.has(id)))
 			.map(([user_id, name]) => ({ user_id, name }));
-		return { ...progress, pauses };
+		const wearers = this.#context.wearers.of(who, row.id, [...row.sensors, ...room.sharing.keys()]);
+		return { ...progress, pauses, ...(wearers.length > 0 && { wearers }) };
 	}
 
 	#check(scope: Scope): void {

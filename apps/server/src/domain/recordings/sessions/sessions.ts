@@ -25,6 +25,7 @@ import {
 } from "../recording-rows.ts";
 import type { Recordings } from "../recordings.ts";
 import type { RecordingRow, SessionRow, StoredPhase } from "../tables.ts";
+import type { CheckedAssignment } from "../wearers.ts";
 import type { Attendees } from "./attendees.ts";
 import type { Participants } from "./participants.ts";
 
@@ -32,12 +33,12 @@ import type { Participants } from "./participants.ts";
 export interface SessionsContext {
 	readonly attendees: Pick<Attendees, "add" | "inRoom">;
 	readonly clock: Clock;
-	readonly ownership: Pick<Ownership, "ownedBy">;
+	readonly ownership: Pick<Ownership, "ownedBy" | "resource" | "wornBy">;
 	readonly participants: Participants;
 	readonly phones: Pick<Phones, "takeBack">;
 	/** Keeps a practice that is removed before its upload from arriving. */
 	readonly closeReceipt: (id: string, roomId: string) => Promise<void>;
-	readonly recordings: Pick<Recordings, "allows">;
+	readonly recordings: Pick<Recordings, "allows" | "wearers">;
 	readonly rows: RecordingRows;
 	readonly store: Pick<RoomStore, "practiceRoomsOf">;
 	/** Returns the sensors of a room that a host's session records now. */
@@ -152,7 +153,8 @@ export class Sessions {
 			);
 		for await (const session of this.#list(who, sql`${sql.join(conditions, sql` and `)}`, expected)) {
 			const isAttended = session.participants.some(
-				({ sensors, user_id }) => user_id === personId || sensors.some((id) => worn.includes(id)),
+				({ name_id, sensors, user_id }) =>
+					(user_id ?? name_id ?? null) === personId || sensors.some((id) => worn.includes(id)),
 			);
 			if (isAttended) yield session;
 		}
@@ -176,8 +178,14 @@ export class Sessions {
 		const worn = [...sensors, ...people.flatMap((id) => ownership.ownedBy(id))];
 		// Without accounts, the sensors that a person practises with have no owner.
 		const practiceRooms = people.flatMap((id) => store.practiceRoomsOf(id)).map(({ id }) => id);
+		const assigned = people.flatMap((id) =>
+			ownership
+				.wornBy(id)
+				.flatMap((sensorId) => ownership.resource(sensorId).wearers ?? [])
+				.flatMap(({ recordingId, wearerId }) => (wearerId === id ? recordingId : [])),
+		);
 		// With `?|` and many sensors, the planner would scan all sessions.
-		const attended = sql<boolean>`(room_id = any(${practiceRooms}::uuid[]) or id = any(array(
+		const attended = sql<boolean>`(room_id = any(${practiceRooms}::uuid[]) or id = any(${assigned}::uuid[] || array(
 			select distinct r.id from unnest(${worn}::text[]) worn join recordings r on r.sensors ? worn
 			where r.room_id is not null and r.room_id <> all(${practiceRooms}::uuid[]))))`;
 		return { worn, practiceRooms, attended };
@@ -190,16 +198,20 @@ export class Sessions {
 		name: string,
 		plan: readonly PlannedPhase[],
 		chosenId?: string,
+		assignments: readonly CheckedAssignment[] = [],
 	): Promise<string> {
-		const { recordable, rows } = this.#context;
-		const { id } = await rows.insert({
-			...(room.roomKind === "practice" ? { kind: "practice" } : { kind: "hosted", ownerId: hostId }),
-			id: chosenId,
-			roomId: room.id,
-			name,
-			sensors: recordable(room, hostId),
-			phases: plan.map((phase) => this.#stored(phase)),
-		});
+		const { recordable, recordings } = this.#context;
+		const { id } = await recordings.wearers.assignNew(
+			{
+				...(room.roomKind === "practice" ? { kind: "practice" } : { kind: "hosted", ownerId: hostId }),
+				id: chosenId,
+				roomId: room.id,
+				name,
+				sensors: recordable(room, hostId),
+				phases: plan.map((phase) => this.#stored(phase)),
+			},
+			assignments,
+		);
 		return id;
 	}
 

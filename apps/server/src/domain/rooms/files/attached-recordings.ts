@@ -76,7 +76,7 @@ export class AttachedRecordings implements Worker {
 		const load = async (): Promise<void> => {
 			for (const row of await rows.read()) {
 				this.#rooms.add(row.room_id);
-				if (!isValid(row, store.find(row.room_id))) this.check(row.room_id);
+				if (!isValid(row, store.find(row.room_id), this.#context)) this.check(row.room_id);
 			}
 		};
 		scope.run(retries.run("load the attached recordings", load));
@@ -180,7 +180,7 @@ export class AttachedRecordings implements Worker {
 		if (!address.startsWith(prefixOf(roomId)))
 			return (await this.#remote(roomId)).some(([, { source }]) => source === address);
 		const row = await this.#rowOf(roomId, address);
-		return row !== undefined && isValid(row, room);
+		return row !== undefined && isValid(row, room, this.#context);
 	}
 
 	/** Logs that a ticket holder has fetched a recording. */
@@ -250,7 +250,7 @@ export class AttachedRecordings implements Worker {
 			const stored = await rows.read(roomId);
 			// The rooms in memory can lag behind another node, and a deletion cannot be undone.
 			const [room] = await roomRows.read(roomId);
-			const valid = stored.filter((row) => isValid(row, room));
+			const valid = stored.filter((row) => isValid(row, room, this.#context));
 			// The samples go first, because the document may be unavailable.
 			for (const row of stored) if (!valid.includes(row)) await this.#erase(roomId, row.source, row.hash);
 			const recordings = Object.fromEntries(valid.map((row) => [row.id, entryOf(row)]));
@@ -279,8 +279,12 @@ export class AttachedRecordings implements Worker {
 export const prefixOf = (roomId: string): string => `${FILES_PATH}${roomId}/`;
 
 /** @param room Undefined for a deleted room. */
-const isValid = (row: AttachedRow, room: Room | undefined): boolean =>
-	room !== undefined && !row.is_outdated && roomMayHave(room, row.sensors);
+const isValid = (
+	row: AttachedRow,
+	room: Room | undefined,
+	{ ownership }: AttachedRecordingsContext,
+): boolean =>
+	room !== undefined && !row.is_outdated && roomMayHave(room, row.sensors, (id) => ownership.resource(id));
 
 function entryOf({ author_name, from_at, hash, name, size, source, to_at }: AttachedRow): ListedRecording {
 	return { source, name, author_name, from: from_at.getTime(), to: to_at.getTime(), hash, size };

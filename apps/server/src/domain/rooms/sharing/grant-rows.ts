@@ -4,7 +4,7 @@ import type { DatabaseRef } from "../../../infrastructure/database/database.ts";
 import type { Outbox } from "../../../infrastructure/database/outbox.ts";
 import type { Schema } from "../../../infrastructure/database/schema.ts";
 import { onlyUuids, UUID } from "../../../infrastructure/database/uuid-v7.ts";
-import type { Sharing } from "../../../policy/grants.ts";
+import type { Sharing, Wearing } from "../../../policy/grants.ts";
 import { isGuestId } from "../../../policy/identity.ts";
 import type { OwnGrants } from "../../sensor-index/ownership.ts";
 import type { RoomEvent } from "../room.ts";
@@ -40,6 +40,8 @@ export interface SensorTransaction {
 	readonly own: OwnGrants;
 	/** Stores the grants to everyone and to live links. Returns whether they have changed. */
 	writeOwn(grants: OwnGrants): Promise<boolean>;
+	/** Changes the sensor's wearers. Returns whether they have changed. */
+	changeWearers(change: (before: readonly Wearing[]) => readonly Wearing[]): Promise<boolean>;
 	read(roomId?: string): Promise<StoredSharing[]>;
 	/** Whether this transaction has stored the sensor's state in a room. */
 	hasWritten(roomId: string): boolean;
@@ -172,7 +174,7 @@ export class GrantRows {
 			await lockGrants(db, sensorId);
 			const sensor = await db
 				.selectFrom("sensors")
-				.select(["link_sharing", "public_sharing", "visibility"])
+				.select(["link_sharing", "public_sharing", "visibility", "wearers"])
 				.where("external_id", "=", sensorId)
 				.executeTakeFirst();
 			const own = {
@@ -190,6 +192,17 @@ export class GrantRows {
 					await db
 						.updateTable("sensors")
 						.set({ link_sharing: toJson(grants.linkSharing), public_sharing: toJson(grants.publicSharing) })
+						.where("external_id", "=", sensorId)
+						.execute();
+					return true;
+				},
+				changeWearers: async (change) => {
+					const before = sensor?.wearers ?? [];
+					const after = change(before);
+					if (isDeepStrictEqual(after, before)) return false;
+					await db
+						.updateTable("sensors")
+						.set({ wearers: toJson(after.length === 0 ? undefined : after) })
 						.where("external_id", "=", sensorId)
 						.execute();
 					return true;

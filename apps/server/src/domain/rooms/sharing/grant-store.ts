@@ -2,8 +2,9 @@ import { isDeepStrictEqual } from "node:util";
 import { phrase, SensoctoError } from "@sensocto/protocol";
 import type { Kysely } from "kysely";
 import type { Schema } from "../../../infrastructure/database/schema.ts";
+import { KeyedQueue } from "../../../infrastructure/keyed-queue.ts";
 import type { Retries } from "../../../infrastructure/retries.ts";
-import { type Grant, isActive, type Sharing } from "../../../policy/grants.ts";
+import { type Grant, isActive, type Sharing, type Wearing } from "../../../policy/grants.ts";
 import type { OwnerChange } from "../../sensor-index/owner-rows.ts";
 import type { ChangeWithGrants, Ownership, OwnGrants } from "../../sensor-index/ownership.ts";
 import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
@@ -21,7 +22,7 @@ const MAX_SENSORS = 2_000;
 
 /** Dependencies of {@link GrantStore}. */
 export interface GrantStoreContext extends MomentContext {
-	readonly ownership: Pick<Ownership, "change" | "resource" | "store" | "storeVisibility">;
+	readonly ownership: Pick<Ownership, "change" | "reload" | "resource" | "store" | "storeVisibility">;
 	readonly retries: Pick<Retries, "run">;
 	readonly rows: GrantRows;
 	readonly store: Pick<RoomStore, "enqueue" | "find" | "follow" | "ofSensor" | "setSharing">;
@@ -52,6 +53,7 @@ interface Effect {
  */
 export class GrantStore {
 	readonly #context: GrantStoreContext;
+	readonly #wearerChanges = new KeyedQueue<string>();
 
 	constructor(context: GrantStoreContext) {
 		this.#context = context;
@@ -128,6 +130,23 @@ export class GrantStore {
 		});
 	}
 
+	/** Changes a sensor's wearers. The change applies on this node when the call returns. */
+	changeWearers(
+		sensorId: string,
+		change: (before: readonly Wearing[], now: Moment) => readonly Wearing[],
+	): Promise<void> {
+		const { clock, ownership, rows } = this.#context;
+		// Concurrent reloads could finish in any order.
+		return this.#wearerChanges.run(sensorId, async () => {
+			await ownership.store(sensorId);
+			const moment = await momentOf(this.#context, sensorId);
+			await rows.lock(sensorId, (transaction) =>
+				transaction.changeWearers((before) => change(before, { ...moment, serverMs: clock.now() })),
+			);
+			await ownership.reload([sensorId]);
+		});
+	}
+
 	/**
 	 * Rewrites each of a sensor's grants in the caller's transaction.
 	 *
@@ -153,7 +172,14 @@ export class GrantStore {
 				linkSharing: mapLinks(linkSharing, changed),
 				publicSharing: publicSharing && changed(publicSharing),
 			});
-			return changesOwn || events.size > 0 ? () => this.#load(sensorId, events) : undefined;
+			const changesWearers = await transaction.changeWearers((wearers) =>
+				wearers.map((each) => ({
+					...each,
+					period: change(each.period),
+					...(each.reserved && { reserved: change(each.reserved) }),
+				})),
+			);
+			return changesOwn || changesWearers || events.size > 0 ? () => this.#load(sensorId, events) : undefined;
 		};
 		return this.#context.rows.lock(sensorId, write, db);
 	}
