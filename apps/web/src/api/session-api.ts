@@ -1,4 +1,4 @@
-import type { GuidedSession, PlannedPhase, SessionProgress } from "@sensocto/protocol/schemas";
+import type { Assignments, GuidedSession, PlannedPhase, SessionProgress } from "@sensocto/protocol/schemas";
 import { withDemoNames } from "./demo-names.ts";
 import { rest } from "./rest-client.ts";
 
@@ -17,8 +17,8 @@ export const sessionApi = {
 	running: () => list("/api/me/running-sessions"),
 	get: async (id: string) => (await rest.request<{ session: GuidedSession }>(`/api/sessions/${id}`)).session,
 	inRoom: (roomId: string) => list(inRoom(roomId)),
-	start: (roomId: string, name: string, plan: readonly PlannedPhase[]) =>
-		rest.request(inRoom(roomId), { method: "POST", body: { name, plan } }),
+	start: (roomId: string, name: string, plan: readonly PlannedPhase[], wearers?: Assignments) =>
+		rest.request(inRoom(roomId), { method: "POST", body: { name, plan, wearers } }),
 	/** Ends the running phase, and starts `phase` or else the next one of the plan. */
 	advance: (session: SessionProgress, phase?: PlannedPhase) =>
 		rest.request(pathOf(session, "/next"), {

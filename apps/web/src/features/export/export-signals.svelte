@@ -40,7 +40,7 @@ interface Props {
 	/** Initially selected time range. */
 	period?: ExportRangeKind;
 	/** Set for a recording or session, which has stored the offsets of its sensors' clocks. */
-	recording?: Pick<Recording, "id" | "room_id">;
+	recording?: Pick<Recording, "id" | "room_id" | "wearers">;
 }
 
 const {
@@ -114,12 +114,13 @@ async function save(close: () => void): Promise<void> {
 	query.set("empty", "reject");
 	if (format === "bids" && keepsDetails) query.set("details", "keep");
 	if (recording !== undefined && chosenPeriod === "shown") query.set("recording", recording.id);
-	// In a session, BIDS puts the sensors of one person together.
-	if (format === "bids" && recording?.room_id) {
-		const { participants } = await sessionApi.get(recording.id);
-		const people = sensors.map(
-			({ sensor_id: id }) => participants.find((each) => each.sensors.includes(id)) ?? id,
-		);
+	// BIDS puts the sensors of one person together.
+	if (format === "bids" && (recording?.room_id || recording?.wearers)) {
+		const { participants = [] } = recording.room_id ? await sessionApi.get(recording.id) : {};
+		const people = sensors.map(({ sensor_id: id }) => {
+			const wearer = recording.wearers?.find((each) => each.sensor_id === id);
+			return participants.find((each) => each.sensors.includes(id)) ?? wearer?.user_id ?? wearer?.name ?? id;
+		});
 		const distinct = [...new Set(people)];
 		query.set(
 			"participants",

@@ -1,4 +1,5 @@
 import type { PresentPerson, SensorSummary } from "@sensocto/protocol";
+import type { Wearer } from "@sensocto/protocol/schemas";
 import { type PersonSignals, peopleOf } from "../../lenses/people/people-of.ts";
 import { withTaggedNames } from "../../text/tagged-names.ts";
 
@@ -61,6 +62,17 @@ export function roomPeople(
 	const idOf = (person: RoomPerson): string =>
 		(originOf(person) === undefined && person.body?.ownerId) || person.id;
 	return withTaggedNames([...here, ...measured], idOf);
+}
+
+/** Returns sensors as if their wearers owned them. A sensor that is assigned to a name gets that name. */
+export function asWorn(sensors: readonly SensorSummary[], wearers: readonly Wearer[] = []): SensorSummary[] {
+	return sensors.map((sensor) => {
+		const wearer = wearers.find(({ sensor_id }) => sensor_id === sensor.sensor_id);
+		if (wearer === undefined) return sensor;
+		const { name, user_id: owner_id } = wearer;
+		// Sensors without an owner count as one person if they share a connector.
+		return { ...sensor, owner_id, ...(name !== undefined && { connector_id: name, sensor_name: name }) };
+	});
 }
 
 /** Returns where a person's signals come from if they are not measured now: "simulated" or "replayed". */

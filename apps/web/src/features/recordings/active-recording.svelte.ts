@@ -1,3 +1,4 @@
+import type { Assignments } from "@sensocto/protocol/schemas";
 import { untrack } from "svelte";
 import { ApiError } from "../../api/api-error.ts";
 import { type Recording, recordingApi } from "../../api/recording-api.ts";
@@ -31,9 +32,14 @@ class ActiveRecording {
 	}
 
 	/** Starts a recording. Repeated calls before the server responds share one request. */
-	begin(name: string, sensors: readonly string[], roomId?: string): Promise<void> {
+	begin(
+		name: string,
+		sensors: readonly string[],
+		roomId: string | undefined,
+		wearers: Assignments,
+	): Promise<void> {
 		this.#starting ??= recordingApi
-			.begin({ name, sensors: [...sensors], follow_room: roomId })
+			.begin({ name, sensors: [...sensors], follow_room: roomId, wearers })
 			.then((begun) => {
 				this.#now = begun;
 			})

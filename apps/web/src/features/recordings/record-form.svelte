@@ -1,4 +1,5 @@
 <script lang="ts">
+import type { Assignment } from "@sensocto/protocol/schemas";
 import { untrack } from "svelte";
 import { SvelteSet } from "svelte/reactivity";
 import { Attempt } from "../../api/attempt.svelte.ts";
@@ -10,6 +11,11 @@ import { dateTimeText } from "../../text/date-text.ts";
 import { word } from "../../text/word.ts";
 import Problem from "../../ui/problem.svelte";
 import { activeRecording } from "./active-recording.svelte.ts";
+import { mayAssign } from "./wearers/may-assign.ts";
+import { WearerChoices } from "./wearers/wearer-choices.svelte.ts";
+import WearerField from "./wearers/wearer-field.svelte";
+import WearerFields from "./wearers/wearer-fields.svelte";
+import WearerNote from "./wearers/wearer-note.svelte";
 
 interface Props {
 	/** Ids of the page's sensors. */
@@ -49,13 +55,27 @@ const matching = $derived(
 );
 /** A recording that follows a room gains each of its sensors that is online. */
 const isFixed = (id: string): boolean => followsRoom && sensors.includes(id) && isOnline(id);
+const ids = $derived(offered.filter((id) => chosen.has(id) || isFixed(id)));
+
+const choices = untrack(() => new WearerChoices(roomId, attempt));
+let participant = $state.raw<Assignment>();
+let hasSeveralWearers = $state(false);
+const own = $derived(ids.flatMap((id) => directory.get(id) ?? []).filter(mayAssign));
+const isSplit = $derived(hasSeveralWearers && own.length > 1);
+const wearers = $derived(
+	choices.assignments(
+		own.map(({ sensor_id }) => sensor_id),
+		isSplit ? undefined : (participant ?? {}),
+	),
+);
 
 function begin(): Promise<void> {
 	// Go live so that new annotations fall inside the recording.
 	viewClock.goLive();
 	const title = `${name}, ${dateTimeText(session.serverNow())}`;
-	const ids = offered.filter((id) => chosen.has(id) || isFixed(id));
-	return attempt.run(() => activeRecording.begin(title, ids, followsRoom ? roomId : undefined).then(close));
+	return attempt.run(() =>
+		activeRecording.begin(title, ids, followsRoom ? roomId : undefined, wearers).then(close),
+	);
 }
 </script>
 
@@ -97,6 +117,25 @@ function begin(): Promise<void> {
 			<p role="status">Selected: {counted(chosen.size, "sensor")}</p>
 			<button type="button" class="btn btn-sm btn-ghost" onclick={() => chosen.clear()}>Select none</button>
 		</div>
+	{/if}
+	{#if isSplit}
+		<WearerFields sensors={own} {choices} />
+	{:else if own.length > 0}
+		<WearerField
+			label={own.length === ids.length ? "Participant" : "Participant who wears your sensors"}
+			members={choices.members}
+			choice={participant}
+			change={(choice) => (participant = choice)}
+		/>
+	{/if}
+	{#if own.length > 1}
+		<label class="hstack touch-target gap-2.5">
+			<input type="checkbox" class="checkbox" bind:checked={hasSeveralWearers}>
+			Choose a wearer for each sensor
+		</label>
+	{/if}
+	{#if wearers.length > 0}
+		<WearerNote />
 	{/if}
 	<Problem message={attempt.problem} />
 	<div class="modal-action m-0 flex-wrap">

@@ -6,7 +6,7 @@ type Meeting = Pick<GuidedSession, "attendees" | "from" | "participants" | "to">
 export function peopleAt({ attendees = [], participants }: Meeting): Set<string> {
 	return new Set([
 		...attendees,
-		...participants.map(({ sensors, user_id }) => user_id ?? `sensor:${sensors[0]}`),
+		...participants.map(({ name_id, sensors, user_id }) => user_id ?? name_id ?? `sensor:${sensors[0]}`),
 	]);
 }
 

@@ -1,15 +1,20 @@
 <script lang="ts">
 import X from "@lucide/svelte/icons/x";
-import { type RoomView, SESSION_LIMITS } from "@sensocto/protocol";
+import { type RoomView, SESSION_LIMITS, type SensorSummary } from "@sensocto/protocol";
 import type { GuidedSession, PlannedPhase, Rhythm } from "@sensocto/protocol/schemas";
 import { untrack } from "svelte";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { sessionApi } from "../../api/session-api.ts";
+import { person } from "../../stores/account/me.svelte.ts";
+import { isOwnDevice } from "../../stores/account/owns-device.ts";
 import { audio } from "../../stores/audio.svelte.ts";
 import { viewClock } from "../../stores/clock/view-clock.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
 import { dateText } from "../../text/date-text.ts";
 import Problem from "../../ui/problem.svelte";
+import { WearerChoices } from "../recordings/wearers/wearer-choices.svelte.ts";
+import WearerFields from "../recordings/wearers/wearer-fields.svelte";
+import WearerNote from "../recordings/wearers/wearer-note.svelte";
 import RhythmEditor from "../rooms/surfaces/pacer/rhythm-editor.svelte";
 import { PRESETS } from "../rooms/surfaces/pacer/rhythms.ts";
 import { builtInTemplates } from "./templates.ts";
@@ -18,10 +23,12 @@ interface Props {
 	room: RoomView;
 	/** The room's sessions, newest first. */
 	earlier: readonly GuidedSession[];
+	/** The host's own sensors in the room. */
+	own: readonly SensorSummary[];
 	started: () => void;
 }
 
-const { room, earlier, started }: Props = $props();
+const { room, earlier, own, started }: Props = $props();
 
 /** Number of earlier plans on offer. */
 const MAX_EARLIER = 5;
@@ -41,6 +48,8 @@ const rowsOf = (plan: readonly PlannedPhase[]) =>
 	}));
 
 const attempt = new Attempt();
+const choices = untrack(() => new WearerChoices(room.id, attempt));
+const hasDevice = untrack(() => own.some((sensor) => isOwnDevice(sensor, person.me!.id, person.isOperator)));
 let name = $state(untrack(() => `${room.name}, ${dateText(session.serverNow())}`));
 let rows = $state(untrack(() => rowsOf(templates[0]!.plan)));
 
@@ -52,7 +61,8 @@ function start(): Promise<void> {
 		...(phase.paced && { rhythm }),
 		duration_s: minutes === null ? null : Math.round(minutes * 60),
 	}));
-	return attempt.run(() => sessionApi.start(room.id, name, plan).then(started));
+	const wearers = choices.assignments(own.map(({ sensor_id }) => sensor_id));
+	return attempt.run(() => sessionApi.start(room.id, name, plan, wearers).then(started));
 }
 </script>
 
@@ -124,6 +134,15 @@ function start(): Promise<void> {
 		A phase without minutes lasts until you start the next one. Everyone who is sharing sees that they are
 		being recorded.
 	</p>
+	{#if own.length > 0}
+		<details open={hasDevice}>
+			<summary>Does someone else wear your sensors?</summary>
+			<div class="grid gap-3">
+				<WearerFields sensors={own} {choices} />
+				<WearerNote />
+			</div>
+		</details>
+	{/if}
 	<Problem message={attempt.problem} />
 	<button type="submit" class="btn btn-primary">Start session</button>
 </form>

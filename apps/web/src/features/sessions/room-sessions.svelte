@@ -6,6 +6,7 @@ import { recordingApi } from "../../api/recording-api.ts";
 import { reportHref, sessionApi } from "../../api/session-api.ts";
 import { person } from "../../stores/account/me.svelte.ts";
 import Problem from "../../ui/problem.svelte";
+import { mayAssign } from "../recordings/wearers/may-assign.ts";
 import { type Attachable, attachableImport } from "../rooms/attached/attachable.ts";
 import AttachedRecordings from "../rooms/attached/attached-recordings.svelte";
 import type { RoomSession } from "../rooms/room-session.svelte.ts";
@@ -67,7 +68,7 @@ const remove = (each: GuidedSession) =>
 		<h2>New session</h2>
 		{#if hasAccount}
 			<SignalCheck {live} />
-			<PlanForm {room} earlier={sessions} started={close} />
+			<PlanForm {room} earlier={sessions} own={live.sensors.filter(mayAssign)} started={close} />
 		{:else}
 			<p>You need an account to start a session.</p>
 		{/if}

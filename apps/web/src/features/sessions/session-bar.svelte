@@ -11,6 +11,7 @@ import StorageNotice from "../recordings/storage-notice.svelte";
 import type { RoomSession } from "../rooms/room-session.svelte.ts";
 import { phaseProgress, phaseTimeText } from "./follow-phases.svelte.ts";
 import HostControls from "./host-controls.svelte";
+import SessionWearers from "./session-wearers.svelte";
 
 /** Shows the room's running session, and afterwards a link to its report. A practice opens its report by itself. */
 const { live, isOnStage = false }: { live: RoomSession; isOnStage?: boolean } = $props();
@@ -71,6 +72,9 @@ const wantsPause = $derived(guided?.pauses.some(({ user_id }) => user_id === per
 				</p>
 			{/if}
 			<Problem message={asking.problem} class="basis-full" />
+		{/if}
+		{#if !live.room?.is_practice}
+			<SessionWearers {guided} sensors={live.sensors} />
 		{/if}
 	</section>
 {:else if lastGuidedId !== undefined && lastGuidedId !== dismissedId && !live.room?.is_practice}

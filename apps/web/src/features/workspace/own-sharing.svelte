@@ -12,16 +12,17 @@ import WithdrawData from "../privacy/withdraw-data.svelte";
 const { roomId }: { roomId: string } = $props();
 
 const attempt = new Attempt();
-let sharing = $state<"none" | "active" | "paused" | "withdrawn">("none");
+let sharing = $state<"none" | "active" | "paused" | "worn" | "withdrawn">("none");
 
 $effect(() => {
 	const id = roomId;
 	void attempt.load(async () => {
-		const { sensors } = await accountApi.myData();
+		const { sensors, worn = [] } = await accountApi.myData();
 		const shared = sensors.flatMap(({ rooms }) =>
 			rooms.filter((room) => room.room_id === id && room.periods.length > 0),
 		);
 		if (shared.length > 0) sharing = shared.every(({ paused }) => paused) ? "paused" : "active";
+		else if (worn.some(({ audience, room_id }) => room_id === id && audience !== "none")) sharing = "worn";
 	});
 });
 
@@ -46,7 +47,7 @@ function stop(
 {:else if sharing !== "none"}
 	{#if sharing === "paused"}
 		<p role="status">Sharing is paused. The room keeps what you shared before.</p>
-	{:else}
+	{:else if sharing === "active"}
 		<button type="button" class="btn" onclick={() => stop(roomApi.pauseMine, "paused")}>Pause sharing</button>
 	{/if}
 	<WithdrawData withdraw={(question) => stop(roomApi.withdrawMine, "withdrawn", question)} />

@@ -14,6 +14,7 @@ import OwnDevice from "./own-device.svelte";
 import { byDevice } from "./own-devices.ts";
 import OwnFormulas from "./own-formulas.svelte";
 import OwnLinks from "./own-links.svelte";
+import WornPeriods from "./worn-periods.svelte";
 
 const attempt = new Attempt();
 let data = $state.raw<MyData>();
@@ -58,6 +59,9 @@ function usageText({ limit, used }: MyData["usage"]["bytes"], unit = 1): string 
 		{:else}
 			<SettingsCard title="Sensors"><p>You have no sensors on this server.</p></SettingsCard>
 		{/each}
+		{#if data.worn?.length}
+			<WornPeriods worn={data.worn} {change} />
+		{/if}
 		{#if person.me?.is_guest === false}
 			<OwnLinks revision={data} />
 			<OwnFormulas />

@@ -7,6 +7,8 @@ import { recordedSensors } from "../../charts/compare/recorded-sensors.ts";
 import ExportSignals from "../../features/export/export-signals.svelte";
 import PageHeader from "../../features/page-header/page-header.svelte";
 import { activeRecording } from "../../features/recordings/active-recording.svelte.ts";
+import { mayAssign } from "../../features/recordings/wearers/may-assign.ts";
+import WearersButton from "../../features/recordings/wearers/wearers-button.svelte";
 import PlayLive from "../../features/replays/play-live.svelte";
 import PlayingNow from "../../features/replays/playing-now.svelte";
 import { person } from "../../stores/account/me.svelte.ts";
@@ -87,6 +89,7 @@ const lengthOf = ({ from, to }: Recording): number =>
 			{#each shown as recording (recording.id)}
 				{@const sensors = recording.sensors.flatMap((id) => named.find(id) ?? [])}
 				{@const isKnown = recording.sensors.every((id) => named.find(id) !== undefined)}
+				{@const own = sensors.filter((each) => mayAssign(each) && each.provenance === "real")}
 				<li class="card-surface" data-testid="recording">
 					<input
 						class="name"
@@ -120,6 +123,12 @@ const lengthOf = ({ from, to }: Recording): number =>
 					>
 						<Trash2 size={15} aria-hidden="true" />
 					</button>
+					{#if (recording.room_id || recording.wearers) && own.length > 0}
+						<div class="col-span-full cluster gap-2 wrap-anywhere">
+							<WearersButton {recording} sensors={own} saved={read} />
+							{[...new Set(recording.wearers?.flatMap(({ name }) => name ?? []))].join(", ")}
+						</div>
+					{/if}
 				</li>
 			{:else}
 				<li>No matching recordings.</li>

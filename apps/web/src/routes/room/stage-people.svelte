@@ -5,7 +5,7 @@ import OwnWave from "../../features/circle/own-wave.svelte";
 import { followPacer } from "../../features/circle/pacer-history.svelte.ts";
 import { playCues } from "../../features/circle/play-cues.svelte.ts";
 import { meeting } from "../../features/meeting/meeting.svelte.ts";
-import { type RoomPerson, roomPeople } from "../../features/meeting/room-people.ts";
+import { asWorn, type RoomPerson, roomPeople } from "../../features/meeting/room-people.ts";
 import type { Tile } from "../../features/meeting/tiles.ts";
 import type { RoomClock } from "../../features/rooms/room-clock.ts";
 import type { RoomSession } from "../../features/rooms/room-session.svelte.ts";
@@ -37,7 +37,8 @@ interface Props {
 /** The people on the stage: the circle, the user's wave, the host's rows and the videos. */
 const { live, room, view, tiles, clock, now }: Props = $props();
 
-peopleNames.follow(() => live.sensors);
+const worn = $derived(asWorn(live.sensors, live.guided?.wearers));
+peopleNames.follow(() => worn);
 const pacerHistory = followPacer(
 	() => live.pacer,
 	() => clock.now(),
@@ -47,9 +48,7 @@ const muting = controlAttempt();
 const { call } = $derived(meeting);
 
 const self = $derived({ id: person.me?.id ?? "", deviceId: ownSensorId() });
-const everyone = $derived(
-	roomPeople(self, [...live.people.values()], live.sensors, (id) => peopleNames.of(id)),
-);
+const everyone = $derived(roomPeople(self, [...live.people.values()], worn, (id) => peopleNames.of(id)));
 const isPrivate = $derived(room.live_audience === "hosts" && !live.mayChange);
 const people = $derived(isPrivate ? everyone.filter(({ isMe }) => isMe) : everyone);
 const me = $derived(people.find(({ isMe }) => isMe));

@@ -1,0 +1,1 @@
+<p>The results belong to the wearer. Only they, you and the room's hosts see these signals.</p>
