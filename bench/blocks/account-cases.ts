@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { HOUR_MS, MINUTE_MS, PRACTICE_LIMITS } from "@sensocto/protocol";
+import { FEEDBACK_PRESETS, HOUR_MS, MINUTE_MS, PRACTICE_LIMITS } from "@sensocto/protocol";
 import { uuidV7 } from "../../apps/server/src/infrastructure/database/uuid-v7.ts";
 import { denseSignal, finishedPractice } from "../../apps/server/test/harness/finished-practice.ts";
 import { type Rig, times } from "./rig.ts";
@@ -25,6 +25,16 @@ export async function accountCases(rig: Rig): Promise<void> {
 			if (n < 29) continue;
 			for (const current of plan.keys()) await rig.ok("POST", `${path}/next`, { current });
 		}
+	});
+	await measure("a session with 50 feedbacks, and a moved target", async () => {
+		const phases = plan.map((phase) => ({ ...phase, feedback: FEEDBACK_PRESETS.alpha }));
+		const { session } = await rig.ok("POST", `/api/rooms/${room.id}/sessions`, {
+			name: "Alpha",
+			plan: phases,
+		});
+		const path = `/api/rooms/${room.id}/sessions/${session.id}`;
+		await rig.ok("PUT", `${path}/targets/${room.owner_id}`, { current: 0, target: 8 });
+		await rig.ok("PATCH", path, { ended: true });
 	});
 	const { user } = await rig.ok("GET", "/api/me");
 	await measure("a recording with 100 wearers, of whom one changes", async () => {

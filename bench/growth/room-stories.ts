@@ -1,4 +1,4 @@
-import { LIVE_LINK_TOPIC } from "@sensocto/protocol";
+import { FEEDBACK_PRESETS, LIVE_LINK_TOPIC } from "@sensocto/protocol";
 import { waitUntil } from "@sensocto/testkit";
 import { uuidV7 } from "../../apps/server/src/infrastructure/database/uuid-v7.ts";
 import { finishedPractice, pacedBeats } from "../../apps/server/test/harness/finished-practice.ts";
@@ -86,7 +86,11 @@ const starting: Story = async ({ host, member, roomId }) => {
 	const at = `/api/rooms/${roomId}`;
 	const { session } = await host.caller.post(`${at}/sessions`, { name: "Week", plan: PLAN });
 	const guided = `${at}/sessions/${session.id}`;
-	await host.caller.post(`${guided}/next`, { current: 0, phase: { name: "Talk" } });
+	await host.caller.post(`${guided}/next`, {
+		current: 0,
+		phase: { name: "Talk", feedback: FEEDBACK_PRESETS.alpha },
+	});
+	await host.caller.put(`${guided}/targets/${member.id}`, { current: 1, target: 8 });
 	await member.caller.put(`${guided}/attendance`);
 	await member.caller.put(`${guided}/pause`);
 	await member.caller.delete(`${guided}/pause`);

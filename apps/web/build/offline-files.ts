@@ -2,7 +2,7 @@ import type { Plugin } from "vite";
 
 /** The modules that Home, Progress and a practice may load on demand. */
 const NEEDED_OFFLINE =
-	/\/src\/(routes\/(home|practice|progress)|features\/(practice|sensing|circle|account|checks|feedback|rooms\/feel))\//;
+	/\/src\/(routes\/(home|practice|progress)|features\/(practice|sensing|circle|account|checks|feedback|rooms\/feel|sessions\/feedback))\//;
 
 /**
  * Lists the files that these pages need, so that a browser can cache them before it loses its connection. The list

@@ -79,7 +79,7 @@ export { unfold } from "./reading/unfold.ts";
 export { ValueReader, valueReader } from "./reading/value-reader.ts";
 export * from "./room.ts";
 export type { RoomAudience } from "./room-audience.ts";
-export { roundTo } from "./round-to.ts";
+export { roundSignificant, roundTo } from "./round-to.ts";
 export * from "./scene.ts";
 export * from "./screen-columns.ts";
 export * from "./sensor-attributes.ts";
@@ -91,6 +91,7 @@ export {
 } from "./sensor-join.ts";
 export * from "./sensor-summary.ts";
 export * from "./series-color.ts";
+export * from "./session-feedback.ts";
 export { MIN_TESTED_RATES, PRACTICE_LIMITS, SESSION_LIMITS } from "./session-limits.ts";
 export { pacerDuring, planPacer } from "./session-pacer.ts";
 export {

@@ -1,4 +1,5 @@
 import type { Pacing, ProgressEntry } from "./schemas/responses/report-responses.ts";
+import { trainingKey } from "./session-feedback.ts";
 import { DAY_MS } from "./time-units.ts";
 
 /** Number of weeks with a value that a trend needs. */
@@ -15,17 +16,22 @@ const SAME_LENGTH = 4;
 export const MIN_MEASURED_PERCENT = 50;
 
 /** A condition of a session that changes its results, whatever the person does. */
-export type SessionCondition = "pace" | "source" | "length";
+export type SessionCondition = "feedback" | "pace" | "source" | "length";
 
 /** Returns the conditions in which two sessions differ. */
 export function differingConditions(a: Pacing, b: Pacing): SessionCondition[] {
 	const lengths = [a.duration_s, b.duration_s];
 	const found: SessionCondition[] = [];
+	if ((a.feedback && trainingKey(a.feedback)) !== (b.feedback && trainingKey(b.feedback)))
+		found.push("feedback");
 	if (!isSamePace(a.pacer_rate, b.pacer_rate)) found.push("pace");
-	if (a.source !== b.source) found.push("source");
+	if (a.source !== b.source || !isSameChannel(a.feedback, b.feedback)) found.push("source");
 	if (Math.max(...lengths) > SAME_LENGTH * Math.min(...lengths)) found.push("length");
 	return found;
 }
+
+const isSameChannel = (a: Pacing["feedback"], b: Pacing["feedback"]): boolean =>
+	a?.channel === b?.channel && a?.unit === b?.unit;
 
 function isSamePace(a: Pacing["pacer_rate"], b: Pacing["pacer_rate"]): boolean {
 	if (a === null || b === null) return a === b;
@@ -36,7 +42,7 @@ function isSamePace(a: Pacing["pacer_rate"], b: Pacing["pacer_rate"]): boolean {
 export const isComparable = ({ following, measured_percent }: Pacing): boolean =>
 	measured_percent >= MIN_MEASURED_PERCENT && following?.verdict !== "not_followed";
 
-/** Returns the comparable sessions that have the pace, source and length of `reference`. */
+/** Returns the comparable sessions that have the pace or feedback, the source and the length of `reference`. */
 export const likeSessions = (entries: readonly ProgressEntry[], reference: Pacing): ProgressEntry[] =>
 	entries.filter(({ pacing }) => isComparable(pacing) && differingConditions(pacing, reference).length === 0);
 

@@ -3,3 +3,6 @@ export function roundTo(value: number, digits: number): number {
 	const scale = 10 ** digits;
 	return Math.round(value * scale) / scale;
 }
+
+/** Rounds a value whose scale is unknown, such as a feedback's level, to five significant digits. */
+export const roundSignificant = (value: number): number => Number(value.toPrecision(5));

@@ -77,13 +77,14 @@ export function progressOf(
 		from: row.from_at.toISOString(),
 		to: end === null ? null : iso(end),
 		paused_at: pauseStart === undefined ? null : iso(pauseStart),
-		plan: row.phases.map(({ duration_s, name, paced, rhythm }) => ({
+		plan: row.phases.map(({ duration_s, feedback, name, paced, rhythm }) => ({
 			name,
 			duration_s,
 			paced,
 			...(rhythm && { rhythm }),
+			...(feedback && { feedback }),
 		})),
-		phases: phases.map(({ from, name, paced, pacer_rate, paused = [], to }, index) => {
+		phases: phases.map(({ feedback, from, name, paced, pacer_rate, paused = [], to }, index) => {
 			const isRunning = end === null && index === phases.length - 1;
 			// A pause also ends with its phase.
 			const pauses = paused
@@ -94,6 +95,7 @@ export function progressOf(
 				from: iso(from),
 				to: isRunning ? null : iso(to),
 				paced,
+				...(feedback && { feedback }),
 				...(pacer_rate && { pacer_rate }),
 				...(pauses.length > 0 && { paused: pauses }),
 			};

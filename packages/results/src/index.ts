@@ -1,6 +1,7 @@
 export { type PhaseCoherence, phaseCoherence } from "./coherence-results.ts";
 export { type BeatInterval, withCorrectedBeats } from "./correct-beats.ts";
 export { rangeOf } from "./ended-phase.ts";
+export { type FeedbackTrack, mainFeedback, measureFeedback, readFeedbackTracks } from "./feedback-results.ts";
 export { type MainResults, mainResults } from "./main-results.ts";
 export {
 	clip,

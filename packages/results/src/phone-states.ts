@@ -43,12 +43,14 @@ export async function readStates(signals: readonly ExportedSignal[]): Promise<St
 	return all;
 }
 
-interface Sample {
+/** A sample of any shape. */
+export interface Sample {
 	readonly time: number;
 	readonly value: unknown;
 }
 
-async function samplesOf(signal: ExportedSignal): Promise<Sample[]> {
+/** Reads all samples of a slow signal. */
+export async function samplesOf(signal: ExportedSignal): Promise<Sample[]> {
 	const samples: Sample[] = [];
 	for await (const { times, values } of signal.read())
 		for (const [index, time] of times.entries()) samples.push({ time, value: values[index] });

@@ -34,6 +34,29 @@ it("computes nothing from the time before sharing or from a pause", async () => 
 		expect(text).toMatch(new RegExp(`"attribute_id":"${signal}".*"v":\\[(null,)*-?\\d`));
 });
 
+it("keeps a pause out of a feedback's results, and a moved target from other members", async () => {
+	const text = await expectTwins(async (run) => {
+		await run.share();
+		await run.startFeedback();
+		await run.watch();
+		await run.send(7);
+		await run.pause(true);
+		await run.send(7, HIDDEN);
+		await run.pause(false);
+		await run.send(2);
+	});
+	expect(text).toMatch(/"feedback_mean":\{"value":33\.4,.*"feedback_on_target":\{"value":16,/);
+	expect(text).toMatch(/"attribute_id":"feedback_target".*"v":\[32\.9/);
+
+	const ofMember = await expectTwins(async (run) => {
+		await run.watch(run.bob);
+		await run.startFeedback();
+		await run.moveTarget();
+		await run.send(1, HIDDEN);
+	});
+	expect(ofMember).toMatch(/^session,.*"signal_type":"temperature"/m);
+});
+
 it("shows a member nothing from before they joined", async () => {
 	const text = await expectTwins(async (run) => {
 		await run.share();

@@ -1,4 +1,4 @@
-import { packSignal } from "@sensocto/protocol";
+import { FEEDBACK_SIGNALS, FEEDBACK_STEP_MS, packSignal } from "@sensocto/protocol";
 import type { FinishedPractice, PracticeSignal } from "@sensocto/protocol/schemas";
 
 const RHYTHM = { rate: 6, ratio: { inhale: 1, hold: 0, exhale: 1 } };
@@ -40,4 +40,29 @@ export function denseSignal(length: number): PracticeSignal {
 		steps_ms: values.map(() => 1),
 		values,
 	};
+}
+
+/** Returns the signals of a feedback with constant values, after a baseline of 30 s at the level 5. */
+export function steadyFeedback(
+	durationMs: number,
+	{ channel = "O1 µV", level = 8, onTarget = 70, target = 6 } = {},
+): PracticeSignal[] {
+	const steady = (
+		attribute_id: string,
+		value: PracticeSignal["values"][number],
+		fromMs: number,
+	): PracticeSignal => {
+		const values = Array.from({ length: (durationMs - fromMs) / FEEDBACK_STEP_MS - 1 }, () => value);
+		const steps_ms = values.map((_, index) => FEEDBACK_STEP_MS + (index === 0 ? fromMs : 0));
+		const attribute_type = typeof value === "number" ? "numeric" : "structured";
+		return { attribute_id, attribute_type, sampling_rate: 4, provenance: "derived", steps_ms, values };
+	};
+	const levels = steady(FEEDBACK_SIGNALS.level, level, 0);
+	return [
+		{ ...levels, values: levels.values.map((_, index) => (index < 30_000 / FEEDBACK_STEP_MS ? 5 : level)) },
+		steady(FEEDBACK_SIGNALS.channel, { reason: channel }, 0),
+		steady(FEEDBACK_SIGNALS.baseline, 5, 30_000),
+		steady(FEEDBACK_SIGNALS.target, target, 30_000),
+		steady(FEEDBACK_SIGNALS.onTarget, onTarget, 30_000),
+	];
 }

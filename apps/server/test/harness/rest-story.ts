@@ -1,3 +1,4 @@
+import { FEEDBACK_PRESETS } from "@sensocto/protocol";
 import { waitUntil } from "@sensocto/testkit";
 import { uuidV7 } from "../../src/infrastructure/database/uuid-v7.ts";
 import type { TestServer } from "../launch-server.ts";
@@ -265,7 +266,10 @@ async function roomStory(ask: Ask, ann: { token: string; id: string }): Promise<
 		body: { name: "Week 1", plan: [{ name: "Rest" }] },
 	});
 	const guided = `${at}/sessions/${session.id}`;
-	await ask("POST", `${guided}/next`, { body: { current: 0, phase: { name: "Talk" } } });
+	await ask("POST", `${guided}/next`, {
+		body: { current: 0, phase: { name: "Talk", feedback: FEEDBACK_PRESETS.alpha } },
+	});
+	await ask("PUT", `${guided}/targets/${room.owner_id}`, { body: { current: 1, target: 8 } });
 	await ask("PUT", `${guided}/attendance`);
 	for (const method of ["PUT", "DELETE"]) await ask(method, `${guided}/pause`);
 	await ask("PATCH", guided, { body: { ended: true } });

@@ -28,6 +28,12 @@ export const sessionApi = {
 	/** Pauses or resumes the running phase; only hosts may. */
 	setPaused: (session: SessionKey, paused: boolean) =>
 		rest.request(pathOf(session), { method: "PATCH", body: { paused } }),
+	/** Moves the target of a person's feedback in the running phase; only hosts may. */
+	moveTarget: (session: SessionProgress, personId: string, target: number) =>
+		rest.request(pathOf(session, `/targets/${encodeURIComponent(personId)}`), {
+			method: "PUT",
+			body: { current: session.phases.length - 1, target },
+		}),
 	end: (session: SessionKey) => rest.request(pathOf(session), { method: "PATCH", body: { ended: true } }),
 	remove: (session: SessionKey) => rest.request(pathOf(session), { method: "DELETE" }),
 	attend: (session: SessionKey) => rest.request(pathOf(session, "/attendance"), { method: "PUT" }),

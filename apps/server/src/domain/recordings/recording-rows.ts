@@ -51,6 +51,7 @@ export interface SessionChange {
 	/** Numbers of the phases and pause changes whose effects have been applied. */
 	readonly announced?: { readonly phases: number; readonly pauses: number };
 	readonly clearsPauseRequests?: boolean;
+	readonly targets?: SessionRow["targets"];
 	/** End of the session in ms since 1970, or null if it continues. */
 	readonly end?: number | null;
 }
@@ -165,7 +166,7 @@ export class RecordingRows {
 			.set(({ fn, val }) => ({
 				updated_at: now,
 				...(name !== undefined && { name }),
-				...(ended && { to_at: fn.coalesce("to_at", val(now)), pauses: "{}" }),
+				...(ended && { to_at: fn.coalesce("to_at", val(now)), pauses: "{}", targets: "{}" }),
 			}))
 			.returningAll()
 			.executeTakeFirst();
@@ -278,7 +279,7 @@ function limitOf(recording: NewRecording): RowLimit {
 }
 
 function columnsOf(change: SessionChange): UpdateObject<Schema, "recordings"> {
-	const { addedSensors, announced, clearsPauseRequests, end = null, phases } = change;
+	const { addedSensors, announced, clearsPauseRequests, end = null, phases, targets } = change;
 	const columns: UpdateObject<Schema, "recordings"> = {};
 	if (phases !== undefined) columns.phases = JSON.stringify(phases);
 	if (addedSensors !== undefined)
@@ -288,6 +289,7 @@ function columnsOf(change: SessionChange): UpdateObject<Schema, "recordings"> {
 		columns.announced_pauses = announced.pauses;
 	}
 	if (end !== null) columns.to_at = new Date(end);
+	if (end !== null || targets !== undefined) columns.targets = JSON.stringify(end === null ? targets : {});
 	if (end !== null || clearsPauseRequests) columns.pauses = "{}";
 	return columns;
 }

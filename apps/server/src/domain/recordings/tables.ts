@@ -1,4 +1,5 @@
 import type { TimedPhase } from "@sensocto/protocol";
+import type { MovedTarget } from "@sensocto/protocol/schemas";
 import type { ColumnType, Generated, Selectable } from "kysely";
 import type { Stamped } from "../../infrastructure/database/schema.ts";
 
@@ -31,6 +32,8 @@ export interface RecordingsTable extends Stamped {
 	announced_pauses: Generated<number>;
 	/** Names of the people who are asking for a pause, by id. Cleared when the session ends. */
 	pauses: ColumnType<Record<string, string>, never, string>;
+	/** The last target that a host has set for each person, by id. Cleared when the session ends. */
+	targets: ColumnType<Record<string, MovedTarget>, never, string>;
 }
 
 type Columns = Selectable<RecordingsTable>;

@@ -30,7 +30,7 @@ const SERVER_TIMES: Record<string, string> = {
 	partition_rewrites: "due_at",
 	past_practice_plans: "ended_at set_at",
 	practice_plans: "set_at",
-	recordings: "from_at pauses phases to_at",
+	recordings: "from_at pauses phases targets to_at",
 	removals: "purge_at",
 	restore_journal: "at",
 	room_guests: "joined_at practice_grants",

@@ -3,14 +3,19 @@ import { MINUTE_MS } from "@sensocto/protocol";
 import type { Measurement, Report } from "@sensocto/protocol/schemas";
 import {
 	beatSourceOf,
+	type FeedbackTrack,
 	found,
 	type Measured,
 	MIN_USABLE_MS,
+	mainFeedback,
+	meanResults,
 	measure,
+	measureFeedback,
 	pacedResults,
 	pausesOf,
 	phaseCoherence,
 	rangeOf,
+	readFeedbackTracks,
 	withheld,
 	withoutPauses,
 } from "@sensocto/results";
@@ -47,7 +52,7 @@ export interface ResultOptions extends Pick<Report, "detrend"> {
 /** A person's results. */
 export interface Analysed {
 	readonly results: Results;
-	/** False if the person has no samples of the heart or of breathing. */
+	/** False if the person has no samples of the heart, of breathing or of a feedback. */
 	readonly hasSignals: boolean;
 }
 
@@ -69,9 +74,11 @@ const threads = new Threads<Job<SignalInfo>, PageCalls, Analysed>(
 			tracks.push(...(await readTracks(infos.map((info) => withPages(info, calls)))));
 		const signals = job.infos.map((info) => withPages(info, calls));
 		const feeling = await readFeeling(signals, rangeOf(job.outline));
+		const hasFeedback = job.outline.phases.some(({ feedback }) => feedback);
+		const feedbackTracks = hasFeedback ? await readFeedbackTracks(signals) : [];
 		return {
-			results: { ...personResults(job, tracks), ...(feeling && { feeling }) },
-			hasSignals: tracks.length > 0,
+			results: { ...personResults(job, tracks, feedbackTracks), ...(feeling && { feeling }) },
+			hasSignals: tracks.length + feedbackTracks.length > 0,
 		};
 	},
 );
@@ -103,6 +110,7 @@ export function withoutSamples(
 export function personResults(
 	{ detrend, infos, member, outline, step_ms: stepMs }: Job,
 	tracks: readonly Track[],
+	feedbackTracks: readonly FeedbackTrack[] = [],
 ): Results {
 	const used = new Set<string>();
 	const pauses = pausesOf(outline);
@@ -133,12 +141,21 @@ export function personResults(
 	const estimates = isDetailed ? estimatedBreathing(phases) : undefined;
 	const resonance = resonanceOf(outline, measured);
 	const clock_shift_ms = Math.round(Math.max(0, ...tracks.map(({ shiftMs }) => Math.abs(shiftMs))));
+	const feedbacks = outline.phases.map(
+		(phase) => phase.feedback && measureFeedback(feedbackTracks, [phase], phase.feedback),
+	);
+	for (const each of feedbacks) if (each?.source !== undefined) used.add(each.source);
 	const byPhase = measured.map((each, index) => ({
 		...phaseResults(each),
+		...feedbacks[index]?.results,
 		...(estimates && { estimated_breathing_rate: estimates[index]! }),
 		...(resonance && testedRateOf(each.phase) !== undefined && { own_rate: ownRateOf(each) }),
 	}));
 	const paced = pacedResults(outline.phases, byPhase);
+	const main = mainFeedback(feedbackTracks, outline.phases);
+	const trainedPhases = outline.phases.flatMap((phase, index) =>
+		phase.feedback ? { phase, results: byPhase[index]! } : [],
+	);
 	const interruptedIn = (ranges: readonly TimeRange[]) => {
 		const interruptions = interruptionsOf(tracks, ranges, pauses);
 		return interruptions.length > 0 && { interruptions };
@@ -158,6 +175,10 @@ export function personResults(
 			...(isDetailed && { course: courseOf(session, measured) }),
 		}),
 		...(isRestingReading({ outline }) && { resting: restingResults(measured, byPhase) }),
+		...(main && {
+			trained: feedbacks.map((each) => each?.trained ?? null),
+			feedback: { results: { ...meanResults(trainedPhases), ...main.results }, pacing: main.pacing },
+		}),
 		...(resonance && { resonance }),
 		timeline,
 	};

@@ -14,13 +14,26 @@ export const UNITS: Readonly<Record<keyof Measures, string>> = {
 	breathing_quality: "%",
 };
 
-const PHASE_UNITS = { ...UNITS, coherence: "%", heart_swing: "bpm", estimated_breathing_rate: "1/min" };
+const PHASE_UNITS = {
+	...UNITS,
+	coherence: "%",
+	heart_swing: "bpm",
+	estimated_breathing_rate: "1/min",
+	// An expression can have any unit.
+	feedback_mean: "",
+	feedback_baseline: "",
+	feedback_target: "",
+	feedback_on_target: "%",
+};
 
 /** The columns that describe a phase, and the person in it. */
 const CONTEXT_COLUMNS = [
 	...["pacer_rate_min", "pacer_rate_max", "following", "own_rate", "resonance_rate"],
 	...["lf", "hf", "lf_hf", "lf_hf_warning", "corrected_beats", "version"],
 ];
+
+/** The further columns of a session with a feedback. */
+const FEEDBACK_COLUMNS = ["feedback_expression", "feedback_channel", "feedback_channel_unit"];
 
 /** Slower breathing lies in the LF band, which ends at 0.15 Hz. In breaths per minute. */
 const SLOW_BREATHING = 9;
@@ -45,7 +58,7 @@ export function reportCsv({ detrend, id, name, people, phases, synchrony }: Repo
 		const pacer = { pacer_rate_min: phase.pacer_rate?.min, pacer_rate_max: phase.pacer_rate?.max };
 		rows.push({ session_id: id, session: name, ...phase, ...pacer, version, measure, unit, ...cells });
 	};
-	for (const { beat_source, id: person_id, name: person, phases: results, resonance } of people)
+	for (const { beat_source, id: person_id, name: person, phases: results, resonance, trained } of people)
 		for (const [index, measures] of results.entries())
 			for (const [key, unit] of Object.entries(PHASE_UNITS))
 				if (key in measures)
@@ -55,6 +68,9 @@ export function reportCsv({ detrend, id, name, people, phases, synchrony }: Repo
 						beat_source,
 						detrend,
 						resonance_rate: resonance?.rate,
+						feedback_expression: trained?.[index]?.expression,
+						feedback_channel: trained?.[index]?.channel,
+						feedback_channel_unit: trained?.[index]?.unit,
 						...contextOf(measures, phases[index]!),
 						...measures[key as keyof typeof PHASE_UNITS],
 					});
@@ -65,7 +81,8 @@ export function reportCsv({ detrend, id, name, people, phases, synchrony }: Repo
 			add(index, `${signal}_in_sync`, "min", result.minutes_in_sync);
 		}
 	}
-	return csvOf(COLUMNS, rows, CONTEXT_COLUMNS);
+	const hasFeedback = phases.some(({ feedback }) => feedback);
+	return csvOf(COLUMNS, rows, [...CONTEXT_COLUMNS, ...(hasFeedback ? FEEDBACK_COLUMNS : [])]);
 }
 
 function contextOf(

@@ -11,7 +11,7 @@ import type { Sessions } from "../recordings/sessions/sessions.ts";
 import { readerOf } from "./member-signals.ts";
 import { SUMMARY } from "./person-results.ts";
 import type { SessionResults } from "./session-results.ts";
-import { isPacedSession, isRestingReading, subjectOf } from "./subjects.ts";
+import { isFeedbackSession, isPacedSession, isRestingReading, subjectOf } from "./subjects.ts";
 
 /** The time from the start to the first run, and between two runs, in ms. */
 const SCHEDULE = { firstMs: MINUTE_MS, everyMs: 10 * MINUTE_MS };
@@ -85,7 +85,9 @@ export class ResultsFiller implements Worker {
 				subjectOf(session, clock.now()),
 			);
 			const attendances = subjects
-				.filter((subject) => isPacedSession(subject) || isRestingReading(subject))
+				.filter(
+					(subject) => isPacedSession(subject) || isFeedbackSession(subject) || isRestingReading(subject),
+				)
 				.flatMap((subject) => subject.members.map((member) => ({ subject, member })));
 			return results.lookUp(
 				{ ...readerOf(opener, UNRESTRICTED, work), isAudited: false },

@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { isFeedbackSignal } from "@sensocto/protocol";
 import { isReported, rangeOf } from "@sensocto/results";
 import { sql } from "kysely";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
@@ -184,7 +185,8 @@ export class SessionResults {
 	}
 }
 
-const isAnalysed = (signal: Excerpt): boolean => isReported(signal) || isFeelingSignal(signal);
+const isAnalysed = (signal: Excerpt): boolean =>
+	isReported(signal) || isFeelingSignal(signal) || isFeedbackSignal(signal.attributeId);
 
 /** Analyses a person's signals without looking up or storing the results. */
 export async function analyseUncached(

@@ -73,9 +73,15 @@ export function subjectOf(
 export const isPacedSession = ({ outline }: Subject): boolean =>
 	!outline.is_running && outline.phases.some(({ paced }) => paced);
 
-/** Whether a session is a resting reading: a finished practice without a paced phase. */
+/** Whether a session has ended, and has a phase with a feedback. */
+export const isFeedbackSession = ({ outline }: Subject): boolean =>
+	!outline.is_running && outline.phases.some(({ feedback }) => feedback);
+
+/** Whether a session is a resting reading: a finished practice without a pacer or feedback. */
 export const isRestingReading = ({ outline }: Pick<Subject, "outline">): boolean =>
-	outline.is_practice === true && !outline.is_running && !outline.phases.some(({ paced }) => paced);
+	outline.is_practice === true &&
+	!outline.is_running &&
+	!outline.phases.some(({ feedback, paced }) => paced || feedback);
 
 /** @throws SensoctoError `participant_not_found` */
 export function findMember(members: readonly Member[], id: string): Member {

@@ -141,6 +141,7 @@ import { splitDeletionsMigration } from "./migrations/0880-split-deletions.ts";
 import { viewsMigration } from "./migrations/0900-views.ts";
 import { liveLinksMigration } from "./migrations/0910-live-links.ts";
 import { controlsMigration } from "./migrations/0920-controls.ts";
+import { sessionTargetsMigration } from "./migrations/0930-session-targets.ts";
 import { wearersMigration } from "./migrations/0940-wearers.ts";
 
 /** Migrations by name. */
@@ -298,5 +299,6 @@ export const MIGRATIONS: Migrations = {
 	"0900-views": { ...viewsMigration, isCompatible: true },
 	"0910-live-links": { ...liveLinksMigration, isCompatible: true },
 	"0920-controls": { ...controlsMigration, isCompatible: true },
+	"0930-session-targets": { ...sessionTargetsMigration, isCompatible: true },
 	"0940-wearers": { ...wearersMigration, isCompatible: true },
 };

@@ -34,9 +34,11 @@ const querystring = z.object({
 		.optional()
 		.describe("Only sessions that started before this time."),
 	kind: z
-		.enum(["paced", "resting"])
+		.enum(["paced", "resting", "feedback"])
 		.default("paced")
-		.describe("With `resting`, the list has the resting readings instead."),
+		.describe(
+			"Selects the sessions with a paced phase, the resting readings, or the sessions with a feedback.",
+		),
 	limit: z.coerce.number().int().min(1).max(MAX_PAGE).default(12),
 	trends: z
 		.enum(["wait", "if_ready"])
@@ -74,7 +76,7 @@ export function progressRoutes(
 		{
 			config,
 			schema: {
-				summary: "List a person's results in paced sessions, alone and in groups, newest first",
+				summary: "List a person's results in sessions, alone and in groups, newest first",
 				description: "Contains only the sessions in whose reports you get this person's results.",
 				tags,
 				querystring,

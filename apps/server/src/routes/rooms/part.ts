@@ -34,7 +34,7 @@ export function roomRoutesPart({ clock, config, parts, retries }: Base, server: 
 	const { annotations, files, memberships, practiceSharing, rows, sharing, store, waiting } = server.rooms;
 	const { remoteRooms, views } = server.roomEndpoints;
 	const { inbox, plans, restricted } = server.practice;
-	const { participants, sessions } = server.sessions;
+	const { checkFeedbacks, participants, sessions, usesPhones } = server.sessions;
 	const { wearers } = server.recordings.recordings;
 	const { ownership, idResolver } = server.sensorIndex;
 	const audit = server.audit.log;
@@ -57,7 +57,7 @@ export function roomRoutesPart({ clock, config, parts, retries }: Base, server: 
 	return parts.make({
 		openRoutes: async (app) => {
 			if (peerLinks !== undefined) peerHostRoutes(app, clock, () => peerLinks.relayUrl());
-			await invitationRoutes(app, { guard, store });
+			await invitationRoutes(app, { guard, store, usesPhones });
 			await routesOnOwner(app, IROH_CLAIM, (own) => openTicketRoutes(own, ticketContext));
 		},
 		routes: async (app) => {
@@ -86,9 +86,19 @@ export function roomRoutesPart({ clock, config, parts, retries }: Base, server: 
 			await memberRoutes(app, { guests, me, memberships, rows, sharing, store, waiting });
 			sharingRoutes(app, { me, ownership, idResolver, sharing, store, wearers });
 			await sensorTypeRoutes(app, { store, sensorTypes: roomSensorTypes.sensorTypes });
-			await sessionRoutes(app, { me, sessions, store, wearers });
-			practiceRoutes(app, { clock, inbox, me, participants, practiceSharing, restricted, sessions, store });
-			planRoutes(app, { audit, me, plans, store });
+			await sessionRoutes(app, { audit, checkFeedbacks, me, sessions, store, wearers });
+			practiceRoutes(app, {
+				checkFeedbacks,
+				clock,
+				inbox,
+				me,
+				participants,
+				practiceSharing,
+				restricted,
+				sessions,
+				store,
+			});
+			planRoutes(app, { audit, checkFeedbacks, me, plans, store });
 			await routesOnOwner(app, SIMULATOR_CLAIM, (own) =>
 				roomSimulations(own, {
 					retries,

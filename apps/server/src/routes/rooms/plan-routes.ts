@@ -9,6 +9,7 @@ import {
 import { z } from "zod";
 import type { Me } from "../../accounts/me.ts";
 import type { PracticePlans } from "../../domain/practice/practice-plans.ts";
+import type { CheckFeedbacks } from "../../domain/recordings/sessions/check-feedbacks.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import type { RouteConfig, TypedApp } from "../../infrastructure/typed-app.ts";
 import type { Identity } from "../../policy/identity.ts";
@@ -18,6 +19,7 @@ import { roomParams } from "./room-routes.ts";
 
 interface PlanRoutesContext {
 	readonly audit: Pick<AuditLog, "record">;
+	readonly checkFeedbacks: CheckFeedbacks;
 	readonly me: Pick<Me, "personId">;
 	readonly plans: Pick<PracticePlans, "changeOwn" | "inRooms" | "mine" | "remove" | "set">;
 	readonly store: Pick<RoomStore, "get">;
@@ -44,9 +46,13 @@ const personParams = roomParams.extend({
 });
 
 /** Registers the routes for the plans of practice at home. */
-export function planRoutes(app: TypedApp, { audit, me, plans, store }: PlanRoutesContext): void {
+export function planRoutes(
+	app: TypedApp,
+	{ audit, checkFeedbacks, me, plans, store }: PlanRoutesContext,
+): void {
 	async function changeOwn(who: Identity, plan: PracticePlan | null, ageMs: number | undefined) {
 		const personId = await me.personId(who);
+		await checkFeedbacks(plan ? [plan] : []);
 		await plans.changeOwn(personId, plan, ageMs);
 		return plans.mine(who, personId);
 	}
@@ -60,6 +66,7 @@ export function planRoutes(app: TypedApp, { audit, me, plans, store }: PlanRoute
 		const room = store.get(roomId);
 		if (!may(who, "change", { kind: "plan", room, personId })) throw new SensoctoError("forbidden");
 		room.require("members");
+		await checkFeedbacks(plan ? [plan] : []);
 		const target = { roomId: room.id, personId };
 		await (plan === null ? plans.remove(target) : plans.set(target, plan));
 		// Admins read the audit log, so the entry names neither the person nor the plan.

@@ -15,7 +15,7 @@ import type { PracticeSharing } from "../../domain/rooms/sharing/practice/practi
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import type { SessionRoutesContext } from "./session-routes.ts";
 
-interface PracticeRoutesContext extends Pick<SessionRoutesContext, "sessions" | "store"> {
+interface PracticeRoutesContext extends Pick<SessionRoutesContext, "checkFeedbacks" | "sessions" | "store"> {
 	readonly me: Pick<Me, "personId">;
 	readonly clock: Pick<Clock, "now">;
 	readonly inbox: Pick<PracticeInbox, "receive" | "start">;
@@ -30,7 +30,8 @@ const people = z.object({ people: z.array(z.object({ id: z.string(), name: z.str
 
 /** Registers the routes that start, receive and share practice. A running practice is controlled like any session. */
 export function practiceRoutes(app: TypedApp, context: PracticeRoutesContext): void {
-	const { clock, inbox, me, participants, practiceSharing, restricted, sessions, store } = context;
+	const { checkFeedbacks, clock, inbox, me, participants, practiceSharing, restricted, sessions, store } =
+		context;
 
 	app.post(
 		"/api/practice",
@@ -48,6 +49,7 @@ export function practiceRoutes(app: TypedApp, context: PracticeRoutesContext): v
 		async ({ body, identity }) => {
 			const personId = await me.personId(identity);
 			await restricted.checkStart(identity, personId);
+			await checkFeedbacks(body.plan);
 			const id = await inbox.start(identity, personId, {
 				...body,
 				id: body.id?.toLowerCase(),
@@ -73,6 +75,7 @@ export function practiceRoutes(app: TypedApp, context: PracticeRoutesContext): v
 		async ({ body, identity, params: { id } }) => {
 			const personId = await me.personId(identity);
 			await restricted.checkUpload(identity, personId, id, body);
+			await checkFeedbacks(body.plan);
 			await inbox.receive(identity, personId, id.toLowerCase(), body);
 			return { ok: true as const };
 		},

@@ -57,7 +57,11 @@ const lists = z.object({
 /** Routes that preview a room before joining. They require only the room code. */
 export async function invitationRoutes(
 	app: TypedApp,
-	{ guard, store }: Pick<RoomRoutesContext, "guard" | "store">,
+	{
+		guard,
+		store,
+		usesPhones,
+	}: Pick<RoomRoutesContext, "guard" | "store"> & { usesPhones(room: Room): boolean },
 ): Promise<void> {
 	app.get(
 		"/api/rooms/by-code/:code",
@@ -71,7 +75,8 @@ export async function invitationRoutes(
 			},
 		},
 		async ({ ip, params }) => {
-			const { details, isPublic, members, privacy } = await guard.open(store, params.code, ip);
+			const room = await guard.open(store, params.code, ip);
+			const { details, isPublic, members, privacy } = room;
 			return {
 				room: {
 					name: details.name,
@@ -80,6 +85,7 @@ export async function invitationRoutes(
 					is_public: isPublic,
 					waiting_room: details.waiting_room,
 					calls_enabled: details.calls_enabled,
+					uses_phones: usesPhones(room),
 					...privacy,
 				},
 			};

@@ -4,16 +4,21 @@ import {
 	newSessionSchema,
 	nextPhaseSchema,
 	sessionChangeSchema,
+	targetChangeSchema,
 } from "@sensocto/protocol/schemas";
 import { z } from "zod";
+import type { CheckFeedbacks } from "../../domain/recordings/sessions/check-feedbacks.ts";
 import type { Sessions } from "../../domain/recordings/sessions/sessions.ts";
 import type { Wearers } from "../../domain/recordings/wearers.ts";
 import type { RoomStore } from "../../domain/rooms/room-store.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
 import { type Identity, personOf } from "../../policy/identity.ts";
+import type { AuditLog } from "../../storage/audit/audit-log.ts";
 
 /** Dependencies of {@link sessionRoutes}. */
 export interface SessionRoutesContext {
+	readonly audit: Pick<AuditLog, "record">;
+	readonly checkFeedbacks: CheckFeedbacks;
 	readonly me: {
 		/** @throws SensoctoError `account_needed` */
 		account(who: Identity): Promise<string>;
@@ -23,6 +28,8 @@ export interface SessionRoutesContext {
 	readonly store: Pick<RoomStore, "get" | "of">;
 	readonly wearers: Pick<Wearers, "checkAll">;
 }
+
+const TARGET_ACTION = "move a target";
 
 const tags = ["sessions"];
 const sessionId = z.uuid().describe("The session's id.");
@@ -35,7 +42,7 @@ const done = { 200: doneSchema };
 /** Registers the routes of sessions. Only a room's hosts, or a person who practises, can start and change them. */
 export async function sessionRoutes(
 	app: TypedApp,
-	{ me, sessions, store, wearers }: SessionRoutesContext,
+	{ audit, checkFeedbacks, me, sessions, store, wearers }: SessionRoutesContext,
 ): Promise<void> {
 	app.get(
 		"/api/sessions",
@@ -90,6 +97,7 @@ export async function sessionRoutes(
 		async ({ body, identity, params: { id } }) => {
 			const room = store.get(id);
 			room.require("sessions");
+			await checkFeedbacks(body.plan);
 			const hostId = room.practiceOf ?? (await me.account(identity));
 			const assignments = wearers.checkAll(identity, body.wearers, {
 				room_id: room.id,
@@ -113,8 +121,30 @@ export async function sessionRoutes(
 			},
 		},
 		async ({ body: { current, phase }, identity, params: { id, session } }) => {
+			await checkFeedbacks(phase ? [phase] : []);
 			await sessions.advance(id, session, current, phase);
 			return { session: await sessions.get(identity, session) };
+		},
+	);
+
+	app.put(
+		"/api/rooms/:id/sessions/:session/targets/:person",
+		{
+			config: { permission: "room:guide", audit: { inHandler: TARGET_ACTION } },
+			schema: {
+				summary: "Move the target of a member's feedback in the running phase",
+				tags,
+				params: params.extend({ person: z.string().min(1).max(1_000).describe("The member's id.") }),
+				body: targetChangeSchema,
+				response: done,
+			},
+		},
+		async ({ body: { current, target }, identity, params: { id, person, session } }) => {
+			const room = store.get(id);
+			await sessions.moveTarget(room, session, person, current, target);
+			// Admins read the audit log, so the entry names neither the person nor the target.
+			audit.record(identity, { action: TARGET_ACTION, entity: "rooms", entityId: room.id });
+			return { ok: true };
 		},
 	);
 

@@ -162,6 +162,8 @@ export const ERASURE_RULES = {
 			where actor_id = any(${USERS}) or actor_guest_id = any($1)`,
 		"recordings.pauses":
 			"update recordings set pauses = pauses - $1::text[] where pauses <> '{}' and pauses ?| $1",
+		"recordings.targets":
+			"update recordings set targets = targets - $1::text[] where targets <> '{}' and targets ?| $1",
 		// The sessions that the person has hosted belong to their rooms. A trigger removes the person's id from them.
 		"recordings.owner_id": `delete from recordings where owner_id = any(${UUIDS}) and room_id is null`,
 		"room_join_requests.person_id": DELETE,

@@ -1,3 +1,4 @@
+import { FEEDBACK_SIGNALS, FEEDBACK_STEP_MS } from "@sensocto/protocol";
 import { SeededRng } from "@sensocto/testkit";
 
 /** The signals that a {@link Body} declares. */
@@ -46,6 +47,18 @@ export class Body {
 			rr: this.#intervals(1_000 * index),
 			respiration: column(100, 0.02, (ms) => this.#breath(ms)),
 			temperature: column(500, 0.2, () => this.#temperature + (isStartled ? 5 : 0)),
+		};
+	}
+
+	/** Returns one second of what a browser stores of a feedback on the temperature. */
+	feedback(): Record<string, { dt: number[]; v: number[] }> {
+		const dt = [1, 2, 3, 4].map((step) => step * FEEDBACK_STEP_MS - 1);
+		const steady = (value: number) => ({ dt, v: dt.map(() => value) });
+		return {
+			[FEEDBACK_SIGNALS.level]: steady(this.#temperature),
+			[FEEDBACK_SIGNALS.baseline]: steady(this.#temperature - 1),
+			[FEEDBACK_SIGNALS.target]: steady(this.#temperature - 0.5),
+			[FEEDBACK_SIGNALS.onTarget]: steady(40 * (this.#temperature - 33)),
 		};
 	}
 

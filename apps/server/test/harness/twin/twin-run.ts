@@ -1,3 +1,4 @@
+import { FEEDBACK_PRESETS } from "@sensocto/protocol";
 import { expect } from "vitest";
 import { uuidV7 } from "../../../src/infrastructure/database/uuid-v7.ts";
 import { Caller, mailsTo, push } from "../access-fixture.ts";
@@ -74,6 +75,7 @@ export class TwinRun {
 	readonly #streams: SampleStream[] = [];
 	#openStream: SampleStream | undefined;
 	#second = 0;
+	#hasFeedback = false;
 	readonly #buffer: [t0: number, columns: object][] = [];
 	#finished: FinishedSession | undefined;
 	readonly #holders: LinkHolder[] = [];
@@ -151,6 +153,23 @@ export class TwinRun {
 
 	setVisibility(visibility: string): Promise<unknown> {
 		return this.request(this.zoe, "PATCH", this.sensorPath, { visibility });
+	}
+
+	/** Starts a phase with a feedback, whose results Zoe's device then sends. */
+	async startFeedback(): Promise<void> {
+		const phase = { name: "Train", feedback: FEEDBACK_PRESETS.hand };
+		await this.request(this.ann, "POST", `${this.#sessionPath}/next`, { current: 0, phase });
+		this.#hasFeedback = true;
+	}
+
+	/** Lets Ann set a target for Zoe that differs between the twins. */
+	moveTarget(): Promise<unknown> {
+		const body = { current: 1, target: 34 + this.#twin };
+		return this.request(this.ann, "PUT", `${this.#sessionPath}/targets/${this.zoe.id}`, body);
+	}
+
+	get #sessionPath(): string {
+		return `${this.room.path}/sessions/${this.sessionIds[0]}`;
 	}
 
 	/** Makes Ann a server admin. */
@@ -263,12 +282,13 @@ export class TwinRun {
 			: new Body(this.#seed, 0.2);
 		const bob = new Body(this.#seed, 0);
 		const secret = isHidden && hasSecretSignal && { [SECRET_SIGNALS[this.#twin]!]: { dt: [999], v: [1] } };
+		const feedback = this.#hasFeedback && zoe.feedback();
 		await this.#followStream();
 		await this.#checkStoredResults();
 		for (let left = seconds; left > 0; left--) {
 			const t0 = this.now;
 			await this.#stepped.advance(1_000);
-			this.#buffer.push([t0 + aheadMs, { ...zoe.second(this.#second, left === 4), ...secret }]);
+			this.#buffer.push([t0 + aheadMs, { ...zoe.second(this.#second, left === 4), ...secret, ...feedback }]);
 			if (isBuffered)
 				await this.#stepped.during(push(this.#devices.get(this.sensorId)!, "phoenix", "heartbeat"));
 			else for (const frame of this.#buffer.splice(0)) await this.#frameOfZoe(way, ...frame);

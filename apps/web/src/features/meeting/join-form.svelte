@@ -18,6 +18,8 @@ interface Props {
 	room: RoomPrivacy & { name: string; is_public: boolean; calls_enabled: boolean };
 	/** Whether to offer the call and measuring. Viewers have neither. */
 	takesPart?: boolean;
+	/** Whether the room has a use for the phone's measurements. */
+	usesPhones: boolean;
 	/** Label of the submit button. */
 	action: string;
 	/** Makes the user a member if necessary, and calls `meeting.enter`. */
@@ -27,7 +29,7 @@ interface Props {
 	foot: Snippet;
 }
 
-const { room, takesPart = true, action, enter, children, foot }: Props = $props();
+const { room, takesPart = true, usesPhones, action, enter, children, foot }: Props = $props();
 
 const loading = new Attempt();
 const { media, sources } = $derived(meeting);
@@ -36,6 +38,9 @@ const camera = $derived(media?.track("camera"));
 let hasOptions = $state(false);
 let hasBegun = false;
 
+$effect(() => {
+	if (!hasBegun) meeting.limitSources(usesPhones ? BODY_SOURCES : []);
+});
 onMount(() => {
 	if (hasCall && meeting.wantsMedia) void loading.load(() => meeting.loadMedia());
 	// A teardown function still sees the state from before the join.
@@ -78,7 +83,7 @@ function send(): Promise<void> {
 <div class="join-form">
 	<AccountForm title={room.name} {action} {send} {isLoading} {foot}>
 		{@render children()}
-		{#if takesPart}
+		{#if takesPart && usesPhones}
 			<fieldset class="grid grid-cols-2 gap-2">
 				<legend class="mb-1">What to measure</legend>
 				{#each BODY_SOURCES as id (id)}

@@ -36,9 +36,11 @@ class Meeting {
 	sensor = $state.raw<typeof deviceSensor>();
 	call = $state.raw<Call>();
 	readonly connecting = new Attempt();
-	#sources = $state.raw<readonly SourceId[]>(
+	#chosen = $state.raw<readonly SourceId[]>(
 		BODY_SOURCES.filter((id) => remembered("sources").split(",").includes(id)),
 	);
+	#useful = $state.raw<readonly SourceId[]>(BODY_SOURCES);
+	readonly #sources: readonly SourceId[] = $derived(this.#chosen.filter((id) => this.#useful.includes(id)));
 	#hasSelfView = $state(remembered("call:self-view") !== "off");
 	/** The audience that the user saw when joining, until the room's id is known. */
 	#shown: RoomAudience | undefined;
@@ -54,11 +56,17 @@ class Meeting {
 	}
 
 	set sources(sources: readonly SourceId[]) {
-		this.#sources = sources;
+		this.#chosen = sources;
+		this.#useful = BODY_SOURCES;
 		remember("sources", sources.join());
 		if (!this.isCameraBlocked) return;
 		remember("call:video", "off");
 		this.media?.setCamera(false);
+	}
+
+	/** Leaves out the sources that a room or a practice does not use, until it ends. The browser still remembers them. */
+	limitSources(useful: readonly SourceId[]): void {
+		this.#useful = useful;
 	}
 
 	/** Whether the user sees their own video. This browser remembers it. */
@@ -142,6 +150,7 @@ class Meeting {
 		if (callNow.room !== undefined) return;
 		this.closeMedia();
 		for (const id of this.#sources) if (!this.sensor?.view(id).isShared) this.sensor?.end(id);
+		if (this.roomId === undefined) this.#useful = BODY_SOURCES;
 		awakeScreen.want("session", false);
 	}
 
@@ -222,6 +231,7 @@ class Meeting {
 		this.hangUp();
 		this.closeMedia();
 		this.roomId = undefined;
+		this.#useful = BODY_SOURCES;
 		callNow.interrupt();
 		awakeScreen.want("session", false);
 	};

@@ -2,6 +2,7 @@ import type { SessionCondition } from "@sensocto/protocol";
 import type { Pacing, Trends } from "@sensocto/protocol/schemas";
 import { duration } from "../../text/duration.ts";
 import { roundedText } from "../../text/number-text.ts";
+import { trainedName } from "./feedback-measures.ts";
 
 /** Describes a pacer's rate: "6 per minute". */
 export function paceText(rate: Pacing["pacer_rate"] | undefined): string {
@@ -10,10 +11,18 @@ export function paceText(rate: Pacing["pacer_rate"] | undefined): string {
 	return min === max ? `${min} per minute` : `${min} to ${max} per minute`;
 }
 
-/** Describes a session's pace, source and length. */
-export function conditionsText({ duration_s, is_resting, pacer_rate, source }: Trends["conditions"]): string {
+/** Describes a session's pace or feedback, its source and length. */
+export function conditionsText({
+	duration_s,
+	feedback,
+	is_resting,
+	pacer_rate,
+	source,
+}: Trends["conditions"]): string {
+	if (feedback !== undefined)
+		return [trainedName(feedback), feedback.channel ?? "No data", duration(1_000 * duration_s)].join(" · ");
 	const sources = { heart: "Pulse (strap or ECG)", pulse: "Pulse", breathing: "Breathing" };
-	const sourceText = source === null ? "No data" : sources[source];
+	const sourceText = source === null || source === "feedback" ? "No data" : sources[source];
 	return [is_resting ? "At rest" : paceText(pacer_rate), sourceText, duration(1_000 * duration_s)].join(
 		" · ",
 	);
@@ -21,6 +30,7 @@ export function conditionsText({ duration_s, is_resting, pacer_rate, source }: T
 
 /** Returns the label of each changed condition. */
 export const changeLabels = (): Record<SessionCondition, string> => ({
+	feedback: "Feedback changed",
 	pace: "Pace changed",
 	source: "Source changed",
 	length: "Length changed",

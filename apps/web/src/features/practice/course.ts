@@ -18,6 +18,8 @@ interface Series {
 export interface Course {
 	readonly paced: Series;
 	readonly resting: Series;
+	/** A course that the previous release has cached has none. */
+	readonly feedback?: Series;
 }
 
 interface ReadOptions {
@@ -30,12 +32,13 @@ interface ReadOptions {
 
 /** Reads a person's sessions and their trends. Rejects when `signal` aborts. */
 export async function readCourse(options: ReadOptions): Promise<Course> {
-	const [paced, resting] = await Promise.all([
+	const [paced, resting, feedback] = await Promise.all([
 		readSeries(undefined, options),
 		readSeries("resting", options),
+		readSeries("feedback", options),
 	]);
 	options.signal.throwIfAborted();
-	return { paced, resting };
+	return { paced, resting, feedback };
 }
 
 async function readSeries(

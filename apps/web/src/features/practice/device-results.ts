@@ -1,7 +1,7 @@
 import type { ExportedSignal } from "@sensocto/formats";
 import { progressOf } from "@sensocto/protocol";
 import type { PracticeSignal } from "@sensocto/protocol/schemas";
-import { type MainResults, mainResults } from "@sensocto/results";
+import { type MainResults, mainFeedback, mainResults, readFeedbackTracks } from "@sensocto/results";
 import { planOf, type SampleChunk, type StoredPractice, signalsOf } from "../outbox/stored-practice.ts";
 
 /** Computes the results of a practice on this device, from what the server will receive. Undefined without signals. */
@@ -9,11 +9,25 @@ export async function deviceResults(
 	practice: StoredPractice,
 	chunks: readonly SampleChunk[],
 ): Promise<MainResults | undefined> {
+	return mainResults(signalsOf(practice, chunks).map(exported), phasesOf(practice));
+}
+
+/** Like {@link deviceResults}, for the practice's feedback. Undefined if it has none. */
+export async function deviceFeedback(
+	practice: StoredPractice,
+	chunks: readonly SampleChunk[],
+): Promise<ReturnType<typeof mainFeedback>> {
+	return mainFeedback(
+		await readFeedbackTracks(signalsOf(practice, chunks).map(exported)),
+		phasesOf(practice),
+	);
+}
+
+function phasesOf(practice: StoredPractice) {
 	const { id, lengthMs, name } = practice;
 	const times = { from_at: new Date(0), to_at: new Date(lengthMs), phases: planOf(practice) };
 	const { phases } = progressOf({ id, name, room_id: "", ...times }, lengthMs);
-	const ended = phases.map((phase) => ({ ...phase, to: phase.to! }));
-	return mainResults(signalsOf(practice, chunks).map(exported), ended);
+	return phases.map((phase) => ({ ...phase, to: phase.to! }));
 }
 
 function exported(signal: PracticeSignal): ExportedSignal {

@@ -47,7 +47,7 @@ const remove = () =>
 	attempt.run(() => save(null), {
 		question: {
 			title: "Remove this plan?",
-			loss: "Its rhythm, length and weekly goal are deleted. Practice that is already done is kept.",
+			loss: "Its exercise, length and weekly goal are deleted. Practice that is already done is kept.",
 			action: "Remove",
 		},
 	});

@@ -10,6 +10,11 @@ import { practiceApi } from "./practice-api.ts";
 const DEFAULT_PLAN: PracticePlan = { minutes: 10, rhythm: null, days_per_week: null };
 const DEFAULT_RHYTHM = PRESETS["Longer exhale"];
 
+/** Leaves out the other fields of a stored plan. */
+function planOf({ days_per_week, feedback, minutes, rhythm }: PracticePlan): PracticePlan {
+	return { days_per_week, minutes, rhythm, ...(feedback && { feedback }) };
+}
+
 /** One person's data in the browser's storage. */
 interface Saved extends MyPlans {
 	readonly resonance: Resonance;
@@ -32,8 +37,7 @@ export class MyPlan {
 
 	/** The plan that applies, or else the default. */
 	get plan(): PracticePlan {
-		const { days_per_week, minutes, rhythm } = this.#applying ?? DEFAULT_PLAN;
-		return { days_per_week, minutes, rhythm };
+		return planOf(this.#applying ?? DEFAULT_PLAN);
 	}
 
 	get goals(): MyPlans["goals"] {
@@ -67,8 +71,8 @@ export class MyPlan {
 	}
 
 	/** Sets the person's own plan. It applies immediately. */
-	change({ days_per_week, minutes, rhythm }: PracticePlan): void {
-		this.#save({ unsent: { plan: { days_per_week, minutes, rhythm }, atMs: Date.now() } });
+	change(plan: PracticePlan): void {
+		this.#save({ unsent: { plan: planOf(plan), atMs: Date.now() } });
 		this.#synchronise();
 	}
 

@@ -1,7 +1,9 @@
 <script lang="ts">
+import { FEEDBACK_PRESETS } from "@sensocto/protocol";
 import type { PracticePlan, Rhythm } from "@sensocto/protocol/schemas";
 import { counted } from "../../text/counted.ts";
 import RhythmEditor from "../rooms/surfaces/pacer/rhythm-editor.svelte";
+import FeedbackFields from "../sessions/feedback-fields.svelte";
 
 interface Props {
 	plan: PracticePlan;
@@ -21,6 +23,11 @@ const DAYS = [1, 2, 3, 4, 5, 6, 7];
 /** A plan from the API can have any length. */
 const lengths = $derived([...new Set([...MINUTES, plan.minutes])].sort((a, b) => a - b));
 const usesResonance = $derived(plan.rhythm === null);
+
+function setFeedback(isOn: boolean): void {
+	const { feedback: _, ...paced } = plan;
+	change(isOn ? { ...paced, feedback: FEEDBACK_PRESETS.alpha } : paced);
+}
 </script>
 
 <div class="grid grid-cols-2 gap-2 text-sm text-soft">
@@ -48,21 +55,38 @@ const usesResonance = $derived(plan.rhythm === null);
 		</select>
 	</label>
 </div>
-<div>
-	<label class="hstack touch-target gap-2.5 text-sm">
-		<input
-			type="checkbox"
-			role="switch"
-			class="toggle toggle-sm toggle-primary flex-none"
-			aria-checked={usesResonance}
-			checked={usesResonance}
-			onchange={() => change({ ...plan, rhythm: usesResonance ? fixedRhythm : null })}
-		>
-		{resonanceLabel}
-	</label>
-	{#if plan.rhythm === null}
-		<p class="text-caption">The rate is 6 breaths per minute until a resonance test has found one.</p>
-	{:else}
-		<RhythmEditor rhythm={plan.rhythm} change={(rhythm) => change({ ...plan, rhythm })} isOpen />
-	{/if}
-</div>
+<label class="vstack gap-1 text-sm text-soft">
+	<span>Exercise</span>
+	<select class="select w-full text-strong" bind:value={() => plan.feedback !== undefined, setFeedback}>
+		<option value={false}>Paced breathing</option>
+		<option value={true}>Feedback</option>
+	</select>
+</label>
+{#if plan.feedback}
+	<div class="text-sm">
+		<FeedbackFields
+			feedback={plan.feedback}
+			change={(feedback) => change({ ...plan, feedback })}
+			hasVideo={false}
+		/>
+	</div>
+{:else}
+	<div>
+		<label class="hstack touch-target gap-2.5 text-sm">
+			<input
+				type="checkbox"
+				role="switch"
+				class="toggle toggle-sm toggle-primary flex-none"
+				aria-checked={usesResonance}
+				checked={usesResonance}
+				onchange={() => change({ ...plan, rhythm: usesResonance ? fixedRhythm : null })}
+			>
+			{resonanceLabel}
+		</label>
+		{#if plan.rhythm === null}
+			<p class="text-caption">The rate is 6 breaths per minute until a resonance test has found one.</p>
+		{:else}
+			<RhythmEditor rhythm={plan.rhythm} change={(rhythm) => change({ ...plan, rhythm })} isOpen />
+		{/if}
+	</div>
+{/if}

@@ -2,11 +2,17 @@ import type { PracticePlan } from "@sensocto/protocol/schemas";
 import { myRooms } from "../../stores/account/my-rooms.svelte.ts";
 import { counted } from "../../text/counted.ts";
 import { roundedText } from "../../text/number-text.ts";
+import { feedbackName } from "../feedback/feedback-text.ts";
 import { lengthsText } from "../rooms/surfaces/pacer/rhythms.ts";
 
 /** Describes one practice: "10 minutes at 6 breaths per minute". The resonance rate is described as another person's. */
-export function planText({ minutes, rhythm }: Pick<PracticePlan, "minutes" | "rhythm">): string {
+export function planText({
+	feedback,
+	minutes,
+	rhythm,
+}: Pick<PracticePlan, "feedback" | "minutes" | "rhythm">): string {
 	const length = counted(minutes, "minute");
+	if (feedback !== undefined) return `${length} of feedback: ${feedbackName(feedback)}`;
 	if (rhythm === null) return `${length} at their resonance rate`;
 	const { hold, hold_out = 0 } = rhythm.ratio;
 	// With holds, the lengths say more than the rate.

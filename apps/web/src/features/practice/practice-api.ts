@@ -16,7 +16,7 @@ export interface ProgressQuery {
 	readonly person?: string | undefined;
 	readonly before?: string | undefined;
 	/** Default: paced sessions. */
-	readonly kind?: "resting" | undefined;
+	readonly kind?: "resting" | "feedback" | undefined;
 	readonly limit: number;
 	readonly trends?: "wait" | "if_ready" | undefined;
 }

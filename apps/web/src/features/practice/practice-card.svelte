@@ -10,6 +10,7 @@ import DialogButton from "../../ui/dialog-button.svelte";
 import { keepInView } from "../../ui/keep-in-view.ts";
 import OnDemand from "../../ui/on-demand.svelte";
 import Problem from "../../ui/problem.svelte";
+import { feedbackName } from "../feedback/feedback-text.ts";
 import { meeting } from "../meeting/meeting.svelte.ts";
 import type { SourceId } from "../sensing/sensing.ts";
 import { SOURCE_DISPLAYS } from "../sensing/source-display.ts";
@@ -18,6 +19,7 @@ import { resonancePlan } from "../sessions/templates.ts";
 import { MyPlan } from "./my-plan.svelte.ts";
 import MyWeek from "./my-week.svelte";
 import PausedSharing from "./paused-sharing.svelte";
+import { sourcesOfPlan } from "./plan-sources.ts";
 import { planOriginText, planText } from "./plan-text.ts";
 import { PracticeStart } from "./practice-start.svelte.ts";
 import PracticeSteps from "./practice-steps.svelte";
@@ -35,10 +37,15 @@ let wantsResting = $state(false);
 
 const { sources } = $derived(meeting);
 const { plan, rhythm } = $derived(mine);
+const { feedback } = $derived(plan);
+const useful = $derived(sourcesOfPlan([plan]));
+const used = $derived(sources.filter((id) => useful.some((each) => each === id)));
+/** A feedback on the pulse cannot run without a source. */
+const showsSources = $derived(feedback ? useful.length > 0 : asksForSources);
 const hasHeart = $derived(sources.some((id) => id !== "breath"));
 const length = $derived(counted(plan.minutes, "minute"));
 const summary = $derived(
-	mine.isAtResonance
+	mine.isAtResonance && !feedback
 		? `${length} at your resonance rate, ${roundedText(rhythm.rate, 1)} breaths per minute`
 		: planText({ ...plan, rhythm }),
 );
@@ -51,6 +58,12 @@ function toggle(id: SourceId): void {
 }
 
 function startPractice(): void {
+	if (feedback) {
+		starter.prepare("Practice", [
+			{ name: feedbackName(feedback), duration_s: 60 * plan.minutes, paced: false, feedback },
+		]);
+		return;
+	}
 	dismissNotice("practice");
 	starter.prepare("Practice", [
 		{ name: "Paced breathing", duration_s: 60 * plan.minutes, paced: true, rhythm },
@@ -96,35 +109,39 @@ function startResting(): void {
 <PausedSharing class="card-surface px-4 py-3" />
 <MyWeek goal={plan.days_per_week} />
 
-{#snippet sourceChoice()}
+{#snippet sourceChoice(offered: readonly SourceId[])}
 	<fieldset class="cluster min-w-0 gap-2">
 		<legend class="mb-1.5 text-sm text-soft">What to measure</legend>
-		{#each BODY_SOURCES as id (id)}
+		{#each offered as id (id)}
 			<button type="button" class="chip" aria-pressed={sources.includes(id)} onclick={() => toggle(id)}>
 				{word(SOURCE_DISPLAYS[id].title)}
 			</button>
 		{/each}
 	</fieldset>
-	{#if sources.length > 0 && !hasHeart}
+	{#if sources.length > 0 && !hasHeart && !feedback}
 		<p class="text-sm text-soft">Coherence needs the heartbeat. To get it, measure your pulse.</p>
 	{/if}
 {/snippet}
 
 {#snippet choices()}
-	{#if asksForSources}
-		{@render sourceChoice()}
+	{#if showsSources}
+		{@render sourceChoice(useful)}
 	{/if}
-	{#each sources as id (id)}
+	{#each used as id (id)}
 		{@const display = SOURCE_DISPLAYS[id]}
-		<p class="hstack gap-2 text-sm text-soft" class:justify-center={!asksForSources}>
+		<p class="hstack gap-2 text-sm text-soft" class:justify-center={!showsSources}>
 			<display.icon size={18} color="var({display.token})" class="flex-none" aria-hidden="true" />
 			{word(display.about)}
 		</p>
 		<Problem message={word(meeting.sensor?.view(id).missing ?? "")} />
 	{:else}
-		<p class="text-sm text-soft" class:text-center={!asksForSources}>Pacer only, without results</p>
+		<p class="text-sm text-soft" class:text-center={!showsSources}>
+			{feedback ? "Put on your sensor, and connect it before you start." : "Pacer only, without results"}
+		</p>
 	{/each}
-	<DizzinessNotice occasion="practice" />
+	{#if !feedback}
+		<DizzinessNotice occasion="practice" />
+	{/if}
 	<button
 		type="button"
 		class="btn btn-primary h-12 text-lg"
@@ -169,8 +186,8 @@ function startResting(): void {
 
 {#snippet options()}
 	<hr class="border-line">
-	{#if !asksForSources}
-		{@render sourceChoice()}
+	{#if !showsSources}
+		{@render sourceChoice(BODY_SOURCES)}
 	{/if}
 	<OnDemand load={() => import("./own-plan-editor.svelte")}>
 		{#snippet children(OwnPlanEditor)}

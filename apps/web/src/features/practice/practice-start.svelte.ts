@@ -4,6 +4,7 @@ import { callNow } from "../../stores/call-now.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { sharingNow } from "../../stores/sharing-now.svelte.ts";
 import { meeting } from "../meeting/meeting.svelte.ts";
+import { sourcesOfPlan } from "./plan-sources.ts";
 
 /** A practice that is about to start. */
 export interface PreparedPractice {
@@ -64,6 +65,7 @@ export class PracticeStart {
 	/** Starts the chosen sources, and then the practice. Call it while handling the tap. */
 	prepare(name: string, plan: PreparedPractice["plan"]): void {
 		stopAllSharing();
+		meeting.limitSources(sourcesOfPlan(plan));
 		meeting.begin();
 		const hasWaited = meeting.sources.some((id) => meeting.sensor?.view(id).missing === "");
 		this.feeling = undefined;

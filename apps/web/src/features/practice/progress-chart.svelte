@@ -5,13 +5,13 @@ import { valueTicks } from "../../charts/chart-scale.ts";
 import { dayText } from "../../text/date-text.ts";
 import { numberText, rangeText, roundedText } from "../../text/number-text.ts";
 import { changeLabels, conditionsText } from "./condition-texts.ts";
-import { type ProgressMeasure, valuesOf } from "./progress-measures.ts";
+import { type AnyMeasure, valueIn, valuesOf } from "./progress-measures.ts";
 import { MAX_FOR_RANGE, shownRange } from "./usual-range.ts";
 
 interface Props {
 	/** Oldest first. */
 	entries: readonly ProgressEntry[];
-	measure: ProgressMeasure;
+	measure: AnyMeasure;
 	/** Only the sessions with these conditions give the main line and the usual range. */
 	reference: Pacing | undefined;
 	/** The trend of the main line. */
@@ -47,7 +47,7 @@ const lines = $derived([
 ]);
 const usual = $derived(
 	(comparesLast ? alike.slice(0, -1) : alike)
-		.filter(({ results }) => results[key].value !== null)
+		.filter((entry) => valueIn(entry, key) !== null)
 		.slice(-MAX_FOR_RANGE),
 );
 const range = $derived(shownRange(valuesOf(usual, key), key, trend));
@@ -61,7 +61,7 @@ const left = (index: number): number => (entries.length === 1 ? 50 : 4 + (92 * i
 
 const points = $derived(
 	entries.flatMap((entry, index) => {
-		const { value } = entry.results[key];
+		const value = valueIn(entry, key);
 		const token = lines.find(({ sessions }) => sessions.includes(entry))?.token;
 		return value === null ? [] : { ...entry, value, token, x: left(index), y: top(value) };
 	}),
@@ -97,7 +97,9 @@ function textOf({ from, token, value }: (typeof points)[number]): string {
 		>
 			{#each ticks as tick (tick)}
 				<line class="stroke-line" x2="100%" y1="{top(tick)}%" y2="{top(tick)}%" />
-				<text x="-6" y="{top(tick)}%" dy="3.5" text-anchor="end">{roundedText(tick, 1)}</text>
+				<text x="-6" y="{top(tick)}%" dy="3.5" text-anchor="end">
+					{roundedText(tick, Math.max(1, digits))}
+				</text>
 			{/each}
 			<svg class="overflow-visible" viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
 				{#if range}

@@ -1,15 +1,18 @@
 import type { PacedResults, Pacing, ProgressEntry } from "@sensocto/protocol/schemas";
 import type { CoherenceLevel } from "@sensocto/signals";
 
-/** A measure that progress is drawn for. */
-export interface ProgressMeasure {
-	readonly key: keyof PacedResults;
+/** A measure that progress is drawn for. By default, it is one of the heart or of breathing. */
+export interface ProgressMeasure<Key extends keyof ProgressEntry["results"] = keyof PacedResults> {
+	readonly key: Key;
 	readonly title: string;
 	readonly unit: string;
 	readonly digits: number;
 	/** The smallest range of the vertical axis, or its fixed ticks. */
 	readonly scale: number | readonly number[];
 }
+
+/** A measure of any kind of session. */
+export type AnyMeasure = ProgressMeasure<keyof ProgressEntry["results"]>;
 
 /** Returns the measures in the user's language, with coherence first. */
 export const progressMeasures = (): ProgressMeasure[] => [
@@ -32,9 +35,13 @@ export const measuresFor = (source: Pacing["source"]): ProgressMeasure[] =>
 export const restingMeasures = (source: Pacing["source"]): ProgressMeasure[] =>
 	measuresFor(source).filter(({ key }) => key === "heart_rate" || key === "rmssd");
 
+/** Returns a session's value of a measure, or null. */
+export const valueIn = ({ results }: ProgressEntry, key: AnyMeasure["key"]): number | null =>
+	results[key]?.value ?? null;
+
 /** Returns the values of a measure, without those that were withheld. */
-export const valuesOf = (entries: readonly ProgressEntry[], key: keyof PacedResults): number[] =>
-	entries.flatMap(({ results }) => results[key].value ?? []);
+export const valuesOf = (entries: readonly ProgressEntry[], key: AnyMeasure["key"]): number[] =>
+	entries.flatMap((entry) => valueIn(entry, key) ?? []);
 
 /** Names a level of coherence in the user's language. */
 export const levelText = (level: CoherenceLevel): string =>

@@ -3,7 +3,7 @@ import { numberText } from "../../text/number-text.ts";
 import type { ProgressMeasure } from "./progress-measures.ts";
 
 interface Props {
-	measure: ProgressMeasure;
+	measure: Pick<ProgressMeasure, "digits" | "unit">;
 	value: number;
 	/** Whether the ring is filled up to the value, which is a percentage. */
 	isFilled: boolean;

@@ -2,13 +2,13 @@
 import type { Trends } from "@sensocto/protocol/schemas";
 import { session } from "../../stores/session.svelte.ts";
 import { dateText } from "../../text/date-text.ts";
-import type { ProgressMeasure } from "./progress-measures.ts";
-import { isChange, isOld, trendText } from "./trend-text.ts";
+import type { AnyMeasure } from "./progress-measures.ts";
+import { isChange, isOld, trendIn, trendText } from "./trend-text.ts";
 
-/** The sentence that says whether a measure has changed. It is the same on every page. */
-const { trends, measure }: { trends: Trends; measure: ProgressMeasure } = $props();
+/** The sentence that says whether a measure has changed. It is the same on every page. The measure must have a trend. */
+const { trends, measure }: { trends: Trends; measure: AnyMeasure } = $props();
 
-const trend = $derived(trends.measures[measure.key]);
+const trend = $derived(trendIn(trends, measure)!);
 const [verdict, values] = $derived(trendText(trend, measure));
 const isCurrent = $derived(!isOld(trends.to, session.calendarNow()));
 </script>

@@ -1,7 +1,8 @@
 import { CURRENT_RESULT_MS, MIN_TREND_WEEKS } from "@sensocto/protocol";
 import type { Trend, Trends } from "@sensocto/protocol/schemas";
 import { numberText } from "../../text/number-text.ts";
-import { type ProgressMeasure, progressMeasures } from "./progress-measures.ts";
+import { feedbackMeasures } from "./feedback-measures.ts";
+import { type AnyMeasure, progressMeasures } from "./progress-measures.ts";
 
 /** Whether a session is too old to describe a person now. */
 export const isOld = (from: string, nowMs: number): boolean => nowMs - Date.parse(from) > CURRENT_RESULT_MS;
@@ -9,8 +10,14 @@ export const isOld = (from: string, nowMs: number): boolean => nowMs - Date.pars
 /** Whether a measure is higher or lower than at the start. */
 export const isChange = ({ verdict }: Trend): boolean => verdict === "higher" || verdict === "lower";
 
-/** Returns the first measure that has enough weeks for a trend, or else the first that has a value. */
-export function mainMeasure({ measures }: Trends): ProgressMeasure | undefined {
+/** Returns the trend of a measure, if it has one. */
+export const trendIn = ({ measures }: Trends, { key }: AnyMeasure): Trend | undefined =>
+	(measures as Partial<Record<AnyMeasure["key"], Trend>>)[key];
+
+/** Returns a feedback's level, or the first measure that has enough weeks for a trend, or else the first that has a value. */
+export function mainMeasure({ conditions: { feedback }, measures }: Trends): AnyMeasure | undefined {
+	if (feedback !== undefined)
+		return feedbackMeasures(feedback, measures.feedback_mean?.weekly_means.at(-1)).mean;
 	const withWeeks = (min: number) => progressMeasures().find(({ key }) => measures[key].weeks >= min);
 	return withWeeks(MIN_TREND_WEEKS) ?? withWeeks(1);
 }
@@ -18,7 +25,7 @@ export function mainMeasure({ measures }: Trends): ProgressMeasure | undefined {
 /** Returns the two halves of the sentence about a trend. */
 export function trendText(
 	{ recent, start, verdict, weeks }: Trend,
-	{ digits, unit }: ProgressMeasure,
+	{ digits, unit }: AnyMeasure,
 ): [verdict: string, values: string] {
 	if (verdict === "too_few_weeks")
 		return ["Too few weeks to tell", `${weeks} measured, ${MIN_TREND_WEEKS} needed.`];
@@ -32,7 +39,7 @@ export function trendText(
 }
 
 /** Returns a short sentence that names the measure, and its values. */
-export function trendHeadline(trend: Trend, measure: ProgressMeasure): [verdict: string, values: string] {
+export function trendHeadline(trend: Trend, measure: AnyMeasure): [verdict: string, values: string] {
 	const { recent, start, verdict } = trend;
 	const { digits, title, unit } = measure;
 	if (verdict === "too_few_weeks") return trendText(trend, measure);
@@ -48,7 +55,7 @@ export function trendHeadline(trend: Trend, measure: ProgressMeasure): [verdict:
 /** Returns the two values of a trend that has them: "from 84 to 62 %". */
 export function changeText(
 	{ recent, start }: Trend,
-	{ digits, unit }: Pick<ProgressMeasure, "digits" | "unit">,
+	{ digits, unit }: Pick<AnyMeasure, "digits" | "unit">,
 ): string {
 	const last = [numberText(recent!, digits), unit].join("\u00a0");
 	return `from ${numberText(start!, digits)} to ${last}`;

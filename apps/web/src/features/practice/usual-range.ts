@@ -1,5 +1,6 @@
 import type { PacedResults, Trend } from "@sensocto/protocol/schemas";
 import { SESSION_MEASURES, studentQuantile } from "@sensocto/signals";
+import type { AnyMeasure } from "./progress-measures.ts";
 import { isChange } from "./trend-text.ts";
 
 /** Number of like sessions with a value from which there is a usual range. */
@@ -31,10 +32,11 @@ export function usualRange(all: readonly number[], key: keyof PacedResults): Usu
 /** Returns the usual range, unless it would present both ends of a change as usual. */
 export function shownRange(
 	values: readonly number[],
-	key: keyof PacedResults,
+	key: AnyMeasure["key"],
 	trend: Trend | undefined,
 ): UsualRange | undefined {
-	const range = usualRange(values, key);
+	// A feedback's level has no known scale.
+	const range = key in SESSION_MEASURES ? usualRange(values, key as keyof PacedResults) : undefined;
 	if (range === undefined || trend === undefined || !isChange(trend)) return range;
 	return placeIn(range, trend.start!, 1) === "within" ? undefined : range;
 }

@@ -230,6 +230,11 @@ export class RoomSession {
 		return this.#end;
 	}
 
+	/** Whether a sensor has no owner, or belongs to the room's owner or to an admin who is present. */
+	isOfHost({ owner_id }: SensorSummary): boolean {
+		return !owner_id || owner_id === this.room?.owner_id || this.people.get(owner_id)?.role === "admin";
+	}
+
 	/** Returns the colour token of a user and their signals, or a neutral one if the user is not present. */
 	colorOf(personId: string): string {
 		return this.#colors.get(personId) ?? "--text-1";

@@ -149,7 +149,7 @@ class DeviceSensor {
 	}
 
 	get sharedSources(): SourceId[] {
-		return IDS.filter((id) => this.view(id).isShared);
+		return SOURCES.filter((id) => this.view(id).isShared);
 	}
 
 	/** See {@link RoomShare.isKept}. */
@@ -208,7 +208,8 @@ class DeviceSensor {
 		// The user has not agreed to share the other signals with this room.
 		if (roomId !== this.#roomId) for (const id of this.sharedSources) this.unshare(id);
 		if (roomId !== this.#roomId || isKept !== this.#isKept) this.#move(roomId, isKept);
-		for (const id of IDS) if (sources.includes(id)) void this.#sensing.start(id).then(() => this.share(id));
+		for (const id of SOURCES)
+			if (sources.includes(id)) void this.#sensing.start(id).then(() => this.share(id));
 	}
 
 	start(id: SourceId): Promise<void> {
@@ -222,6 +223,12 @@ class DeviceSensor {
 	share(id: SourceId): void {
 		this.#isConsentPending = true;
 		this.#sensing.share(id);
+	}
+
+	/** Adds the results of a feedback on a signal that this device already shares. That is no new consent, so it ends no pause. */
+	async addFeedback(): Promise<void> {
+		await this.#sensing.start("feedback");
+		if (this.isSharing) this.#sensing.share("feedback");
 	}
 
 	unshare(id: SourceId): void {
@@ -316,9 +323,9 @@ class DeviceSensor {
 	#changed(): void {
 		this.#update();
 		// A source that is starting counts, because the tap may have expired once the user has answered its prompt.
-		const isMeasuring = IDS.some((id) => this.#sensing.view(id).phase !== "off");
+		const isMeasuring = SOURCES.some((id) => this.#sensing.view(id).phase !== "off");
 		awakeScreen.want("sensor", isMeasuring);
-		const isSharing = IDS.some((id) => this.#sensing.view(id).isShared);
+		const isSharing = SOURCES.some((id) => this.#sensing.view(id).isShared);
 		sharingNow.stop = isSharing ? this.stop : undefined;
 		this.#reportRoom();
 		if (isSharing) this.#timer ??= setInterval(() => this.#look(), STATS_INTERVAL_MS);
@@ -348,9 +355,12 @@ class DeviceSensor {
 	}
 }
 
-/** All sources, in display order. */
+/** The sources that the user turns on, in display order. */
 export const IDS: readonly SourceId[] = [
 	...(["breath", "pulse", "belt", "motion", "attitude", "position", "loudness", "battery"] as const),
 ];
+
+/** A feedback starts with its phase. */
+const SOURCES: readonly SourceId[] = [...IDS, "feedback"];
 
 export const deviceSensor = new DeviceSensor();

@@ -48,6 +48,7 @@ function setUp() {
 		position: missing,
 		loudness: missing,
 		battery: missing,
+		feedback: missing,
 	};
 	let changes = 0;
 	const clock = new FakeClock();

@@ -20,7 +20,7 @@ import { type SignalSource, SourceError, type SourceOutput } from "./sources/sig
 
 /** Ids of the signal sources. */
 export type SourceId =
-	"motion" | "attitude" | "breath" | "pulse" | "belt" | "position" | "loudness" | "battery";
+	"motion" | "attitude" | "breath" | "pulse" | "belt" | "position" | "loudness" | "battery" | "feedback";
 
 /** All sources, with the reason for each one that is unavailable. */
 export type Sources = Readonly<Record<SourceId, SignalSource | { readonly missing: string }>>;

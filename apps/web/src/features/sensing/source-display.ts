@@ -4,6 +4,7 @@ import HeartPulse from "@lucide/svelte/icons/heart-pulse";
 import MapPin from "@lucide/svelte/icons/map-pin";
 import Move3d from "@lucide/svelte/icons/move-3d";
 import Rotate3d from "@lucide/svelte/icons/rotate-3d";
+import Target from "@lucide/svelte/icons/target";
 import Volume2 from "@lucide/svelte/icons/volume-2";
 import Wind from "@lucide/svelte/icons/wind";
 import type { Component } from "svelte";
@@ -88,5 +89,13 @@ export const SOURCE_DISPLAYS: Readonly<Record<SourceId, SourceDisplay>> = {
 		token: "--s6",
 		values: ["battery"],
 		curves: [],
+	},
+	feedback: {
+		title: "Feedback",
+		about: "Your level, target and time on target",
+		icon: Target,
+		token: "--s1",
+		values: [],
+		curves: ["feedback_level"],
 	},
 };

@@ -11,6 +11,7 @@ import { PulseSource } from "./pulse/pulse-source.ts";
 import type { Sources } from "./sensing.ts";
 import { BatterySource } from "./sources/battery-source.ts";
 import { BreathSource } from "./sources/breath-source.ts";
+import { feedbackRelay } from "./sources/feedback-relay.ts";
 import { LoudnessSource, openMicrophone } from "./sources/loudness-source.ts";
 import type { MotionAccess, MotionWindow } from "./sources/motion-access.ts";
 import { AttitudeSource, MotionSource } from "./sources/motion-source.ts";
@@ -70,6 +71,7 @@ export function sourcesOf(
 		battery: navigator.getBattery
 			? new BatterySource(() => navigator.getBattery!(), clock, time)
 			: missing("This browser does not report the battery level."),
+		feedback: feedbackRelay(time),
 	};
 }
 

@@ -1,19 +1,26 @@
 <script lang="ts">
 import ListPlus from "@lucide/svelte/icons/list-plus";
-import { SESSION_LIMITS } from "@sensocto/protocol";
+import { FEEDBACK_PRESETS, type Feedback, SESSION_LIMITS } from "@sensocto/protocol";
 import type { RunningSession } from "@sensocto/protocol/schemas";
 import { sessionApi } from "../../api/session-api.ts";
 import { controlAttempt } from "../../stores/control-attempt.svelte.ts";
 import DialogButton from "../../ui/dialog-button.svelte";
 import Problem from "../../ui/problem.svelte";
+import FeedbackFields from "./feedback-fields.svelte";
 
 const { guided }: { guided: RunningSession } = $props();
 
 const adding = controlAttempt();
+let feedback = $state.raw<Feedback>();
+
+function setFeedback(isOn: boolean): void {
+	const last = guided.plan.findLast((phase) => phase.feedback)?.feedback;
+	feedback = isOn ? (last ?? FEEDBACK_PRESETS.alpha) : undefined;
+}
 
 function add(event: SubmitEvent & { currentTarget: HTMLFormElement }, close: () => void): Promise<void> {
 	const form = new FormData(event.currentTarget);
-	const phase = { name: String(form.get("name")), duration_s: null, paced: form.has("paced") };
+	const phase = { name: String(form.get("name")), duration_s: null, paced: form.has("paced"), feedback };
 	return adding.run(() => sessionApi.advance(guided, phase).then(close));
 }
 </script>
@@ -36,6 +43,13 @@ function add(event: SubmitEvent & { currentTarget: HTMLFormElement }, close: () 
 				><input type="checkbox" class="checkbox" name="paced">
 				Run the pacer</label
 			>
+			<label class="hstack touch-target gap-2.5">
+				<input type="checkbox" class="checkbox" bind:checked={() => feedback !== undefined, setFeedback}>
+				Give feedback
+			</label>
+			{#if feedback}
+				<FeedbackFields {feedback} change={(next) => (feedback = next)} />
+			{/if}
 			<p>The phase starts now, and lasts until you start the next one.</p>
 			<Problem message={adding.problem} />
 			<div class="modal-action">

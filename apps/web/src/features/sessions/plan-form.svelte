@@ -1,6 +1,12 @@
 <script lang="ts">
 import X from "@lucide/svelte/icons/x";
-import { type RoomView, SESSION_LIMITS, type SensorSummary } from "@sensocto/protocol";
+import {
+	FEEDBACK_PRESETS,
+	type Feedback,
+	type RoomView,
+	SESSION_LIMITS,
+	type SensorSummary,
+} from "@sensocto/protocol";
 import type { GuidedSession, PlannedPhase, Rhythm } from "@sensocto/protocol/schemas";
 import { untrack } from "svelte";
 import { Attempt } from "../../api/attempt.svelte.ts";
@@ -17,6 +23,7 @@ import WearerFields from "../recordings/wearers/wearer-fields.svelte";
 import WearerNote from "../recordings/wearers/wearer-note.svelte";
 import RhythmEditor from "../rooms/surfaces/pacer/rhythm-editor.svelte";
 import { PRESETS } from "../rooms/surfaces/pacer/rhythms.ts";
+import FeedbackFields from "./feedback-fields.svelte";
 import { builtInTemplates } from "./templates.ts";
 
 interface Props {
@@ -40,10 +47,11 @@ const templates = untrack(() => [
 	...builtInTemplates(),
 ]);
 const rowsOf = (plan: readonly PlannedPhase[]) =>
-	plan.map(({ duration_s, name, paced, rhythm = DEFAULT_RHYTHM }) => ({
+	plan.map(({ duration_s, feedback, name, paced, rhythm = DEFAULT_RHYTHM }) => ({
 		name,
 		paced,
 		rhythm,
+		feedback,
 		minutes: duration_s && duration_s / 60,
 	}));
 
@@ -52,6 +60,18 @@ const choices = untrack(() => new WearerChoices(room.id, attempt));
 const hasDevice = untrack(() => own.some((sensor) => isOwnDevice(sensor, person.me!.id, person.isOperator)));
 let name = $state(untrack(() => `${room.name}, ${dateText(session.serverNow())}`));
 let rows = $state(untrack(() => rowsOf(templates[0]!.plan)));
+
+/** A new feedback starts as a copy of the plan's last one. */
+function setFeedback(index: number, isOn: boolean): void {
+	const last: Feedback = rows.findLast(({ feedback }) => feedback)?.feedback ?? FEEDBACK_PRESETS.alpha;
+	rows[index]!.feedback = isOn ? $state.snapshot(last) : undefined;
+}
+
+/** Phases with the same feedback share a baseline, so an edit also applies to the later ones that were the same. */
+function changeFeedback(index: number, feedback: Feedback): void {
+	const before = JSON.stringify(rows[index]!.feedback);
+	for (const row of rows.slice(index)) if (JSON.stringify(row.feedback) === before) row.feedback = feedback;
+}
 
 function start(): Promise<void> {
 	audio.unlock();
@@ -82,7 +102,10 @@ function start(): Promise<void> {
 		</select>
 	</label>
 	<div class="phases">
-		<div class="row" aria-hidden="true"><span>Phase</span><span>Minutes</span><span>Pacer</span></div>
+		<div class="row" aria-hidden="true">
+			<span>Phase</span><span>Minutes</span><span class="text-center">Pacer</span
+			><span class="text-center">Feedback</span>
+		</div>
 		{#each rows as row, index (row)}
 			<fieldset class="row">
 				<legend class="hint">Phase {index + 1}</legend>
@@ -104,6 +127,14 @@ function start(): Promise<void> {
 					bind:value={row.minutes}
 				>
 				<label><input type="checkbox" class="checkbox" aria-label="Pacer" bind:checked={row.paced}></label>
+				<label>
+					<input
+						type="checkbox"
+						class="checkbox"
+						aria-label="Feedback"
+						bind:checked={() => row.feedback !== undefined, (isOn) => setFeedback(index, isOn)}
+					>
+				</label>
 				<button
 					type="button"
 					class="btn btn-ghost"
@@ -118,6 +149,11 @@ function start(): Promise<void> {
 						<RhythmEditor rhythm={row.rhythm} change={(rhythm) => (row.rhythm = rhythm)} />
 					</div>
 				{/if}
+				{#if row.feedback}
+					<div class="col-span-full mb-2 border-l-2 border-line pl-3 text-sm">
+						<FeedbackFields feedback={row.feedback} change={(feedback) => changeFeedback(index, feedback)} />
+					</div>
+				{/if}
 			</fieldset>
 		{/each}
 		<button
@@ -125,7 +161,13 @@ function start(): Promise<void> {
 			class="btn btn-sm add"
 			disabled={rows.length >= SESSION_LIMITS.phases}
 			onclick={() =>
-				rows.push({ name: `Phase ${rows.length + 1}`, paced: false, rhythm: DEFAULT_RHYTHM, minutes: 2 })}
+				rows.push({
+					name: `Phase ${rows.length + 1}`,
+					paced: false,
+					rhythm: DEFAULT_RHYTHM,
+					feedback: undefined,
+					minutes: 2,
+				})}
 		>
 			Add phase
 		</button>
@@ -156,7 +198,7 @@ function start(): Promise<void> {
 .row {
 	position: relative;
 	display: grid;
-	grid-template-columns: minmax(0, 1fr) 64px 44px 44px;
+	grid-template-columns: minmax(0, 1fr) 56px 44px 60px 44px;
 	gap: 4px;
 	min-width: 0;
 }
@@ -166,16 +208,16 @@ span {
 	color: var(--text-1);
 }
 
-.row label {
+.row > label {
 	display: grid;
 	place-items: center;
 }
 
-.row .btn {
+.row > .btn {
 	padding: 0;
 }
 
-.row .input {
+.row > .input {
 	padding-inline: 8px;
 }
 

@@ -1,3 +1,4 @@
+import { FEEDBACK_PRESETS } from "@sensocto/protocol";
 import type { PlannedPhase } from "@sensocto/protocol/schemas";
 import { numberText } from "../../text/number-text.ts";
 import { PRESETS } from "../rooms/surfaces/pacer/rhythms.ts";
@@ -18,6 +19,8 @@ const phase = (name: string, minutes: number | null, paced = false): PlannedPhas
 	duration_s: minutes === null ? null : minutes * 60,
 	paced,
 });
+
+const training = (name: string): PlannedPhase => ({ ...phase(name, 10), feedback: FEEDBACK_PRESETS.alpha });
 
 /** Returns the phases of a resonance test in the user's language. */
 export function resonancePlan(): PlannedPhase[] {
@@ -44,6 +47,10 @@ export function builtInTemplates(): Template[] {
 		{
 			title: "Find the resonance rate, 16 min",
 			plan: resonancePlan(),
+		},
+		{
+			title: "Feedback, 22 min",
+			plan: [training("Training 1"), phase("Rest", 2), training("Training 2")],
 		},
 		{ title: "Resting measurement, 6 min", plan: [phase("Settle in", 1), phase("Rest", 5)] },
 		{ title: "Free: start each phase yourself", plan: [phase("Baseline", null)] },

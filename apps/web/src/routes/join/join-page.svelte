@@ -80,6 +80,7 @@ async function enter(): Promise<void> {
 	<JoinForm
 		{room}
 		takesPart={!needsAccount}
+		usesPhones={room.uses_phones}
 		action={needsAccount ? "Sign in" : isWaiting ? "Waiting …" : "Join"}
 		{enter}
 	>

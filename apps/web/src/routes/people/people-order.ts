@@ -1,5 +1,5 @@
 import type { HostedPerson } from "@sensocto/protocol/schemas";
-import { isOld, mainMeasure } from "../../features/practice/trend-text.ts";
+import { isOld, mainMeasure, trendIn } from "../../features/practice/trend-text.ts";
 import { daysPractised, lastSeenAt, type PersonSummary } from "./person-summary.ts";
 import { isWeekKnown } from "./shared-week.ts";
 
@@ -56,7 +56,7 @@ function rankOf(
 			const trends = summary?.trends?.[0];
 			if (trends === undefined || isOld(trends.to, nowMs)) return undefined;
 			const measure = mainMeasure(trends);
-			return positionIn(TREND_VERDICTS, measure && trends.measures[measure.key].verdict);
+			return positionIn(TREND_VERDICTS, measure && trendIn(trends, measure)?.verdict);
 		}
 	}
 }

@@ -4,13 +4,13 @@ import ArrowRight from "@lucide/svelte/icons/arrow-right";
 import ArrowUpRight from "@lucide/svelte/icons/arrow-up-right";
 import Hourglass from "@lucide/svelte/icons/hourglass";
 import type { Trends } from "@sensocto/protocol/schemas";
-import type { ProgressMeasure } from "../../features/practice/progress-measures.ts";
-import { changeText, isChange, isOld, trendHeadline } from "../../features/practice/trend-text.ts";
+import type { AnyMeasure } from "../../features/practice/progress-measures.ts";
+import { changeText, isChange, isOld, trendHeadline, trendIn } from "../../features/practice/trend-text.ts";
 import { session } from "../../stores/session.svelte.ts";
 import { dayText } from "../../text/date-text.ts";
 
 /** The trend of a person's main result. */
-const { trends, measure }: { trends: Trends; measure: ProgressMeasure } = $props();
+const { trends, measure }: { trends: Trends; measure: AnyMeasure } = $props();
 
 const LOOKS = {
 	higher: { Icon: ArrowUpRight, tone: "text-ok" },
@@ -19,7 +19,7 @@ const LOOKS = {
 	too_few_weeks: { Icon: Hourglass, tone: "text-muted" },
 };
 
-const trend = $derived(trends.measures[measure.key]);
+const trend = $derived(trendIn(trends, measure)!);
 const { Icon, tone } = $derived(LOOKS[trend.verdict]);
 /** A higher heart rate or breathing rate is neither good nor bad. */
 const color = $derived(isChange(trend) && measure.key !== "coherence" ? "text-strong" : tone);

@@ -5,12 +5,14 @@ import type { Me } from "../../api/account-api.ts";
 import { meeting } from "../../features/meeting/meeting.svelte.ts";
 import { outbox } from "../../features/outbox/outbox.svelte.ts";
 import type { PracticeRecorder } from "../../features/outbox/practice-recorder.ts";
+import { sourcesOfPlan } from "../../features/practice/plan-sources.ts";
 import { PracticeSession } from "../../features/practice/practice-session.svelte.ts";
 import {
 	type PreparedPractice,
 	stopAllSharing,
 	takeStartedPractice,
 } from "../../features/practice/practice-start.svelte.ts";
+import { practiceStore } from "../../features/practice/record-feedback.ts";
 import { streamPractice } from "../../features/practice/stream-practice.ts";
 import { deviceType, sensorName } from "../../features/sensing/device-name.ts";
 import { ownSensorId } from "../../features/sensing/remembered.ts";
@@ -62,6 +64,7 @@ async function resume(): Promise<void> {
 
 function run(recorder: PracticeRecorder): void {
 	live = new PracticeSession(recorder, me);
+	meeting.limitSources(sourcesOfPlan(recorder.phases));
 	// If the code cannot load, the pacer still runs, and the result reports that nothing was measured.
 	if (meeting.sources.length > 0) meeting.loadSensor().catch(() => {});
 	// With a connection, this dates the practice immediately.
@@ -108,7 +111,7 @@ async function leave(): Promise<void> {
 </script>
 
 {#if live}
-	<Stage {live} room={live.room} onleave={leave} onended={leave}>
+	<Stage {live} room={live.room} feedbackStore={practiceStore(live.recorder)} onleave={leave} onended={leave}>
 		{#if asksFeeling}
 			<FirstFeeling recorder={live.recorder} />
 		{/if}

@@ -6,7 +6,7 @@ import { ApiError } from "../../api/api-error.ts";
 import { reportHref } from "../../api/session-api.ts";
 import { outbox } from "../../features/outbox/outbox.svelte.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
-import { deviceResults } from "../../features/practice/device-results.ts";
+import { deviceFeedback, deviceResults } from "../../features/practice/device-results.ts";
 import PracticeDone from "../../features/practice/practice-done.svelte";
 import { progressMeasures, restingMeasures } from "../../features/practice/progress-measures.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
@@ -15,6 +15,7 @@ import { numberText } from "../../text/number-text.ts";
 import { Loaded } from "../../ui/loaded.svelte.ts";
 import Loading from "../../ui/loading.svelte";
 import Problem from "../../ui/problem.svelte";
+import FeedbackResult from "../report/feedback-result.svelte";
 import OneResult from "../report/one-result.svelte";
 import { problemAdvice, unmeasuredAdvice } from "../report/result-advice.ts";
 
@@ -30,6 +31,7 @@ const practice = $derived(outbox.unsent.find((each) => each.id === id));
 const isFinished = $derived(practice !== undefined && practice.state.kind !== "running");
 const isShown = $derived(!isPatient || !outbox.isSending || session.announced);
 let results = $state.raw<Loaded<MainResults | undefined>>();
+let feedback = $state.raw<Awaited<ReturnType<typeof deviceFeedback>>>();
 let isComputed = $state(false);
 
 const isPaced = $derived(practice?.phases.some(({ paced }) => paced) === true);
@@ -65,7 +67,10 @@ $effect(() => {
 $effect(() => {
 	if (!isFinished || !isShown || untrack(() => results)) return;
 	const finished = untrack(() => practice!);
-	const computing = outbox.samples(id).then((chunks) => deviceResults(finished, chunks));
+	const computing = outbox.samples(id).then(async (chunks) => {
+		if (finished.phases.some((phase) => phase.feedback)) feedback = await deviceFeedback(finished, chunks);
+		return deviceResults(finished, chunks);
+	});
 	results = new Loaded(computing.finally(() => (isComputed = true)));
 });
 </script>
@@ -76,6 +81,8 @@ $effect(() => {
 	<PracticeDone {practice}>
 		{#if results?.error}
 			<Problem message={ApiError.from(results.error).message} />
+		{:else if feedback}
+			<FeedbackResult results={feedback.results} trained={feedback.pacing.feedback!} />
 		{:else}
 			<OneResult result={shown[0]} {advice} testid="unsent-result" />
 		{/if}

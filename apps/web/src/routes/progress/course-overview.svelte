@@ -7,7 +7,7 @@ import { courseWeeks, within } from "../../features/practice/course-weeks.ts";
 import { MyPlan } from "../../features/practice/my-plan.svelte.ts";
 import { practiceOnDevice } from "../../features/practice/own-week.svelte.ts";
 import { daysText, planText } from "../../features/practice/plan-text.ts";
-import type { ProgressMeasure } from "../../features/practice/progress-measures.ts";
+import type { AnyMeasure } from "../../features/practice/progress-measures.ts";
 import TrendSentence from "../../features/practice/trend-sentence.svelte";
 import { mainMeasure } from "../../features/practice/trend-text.ts";
 import { person } from "../../stores/account/me.svelte.ts";
@@ -24,7 +24,7 @@ interface Props {
 	personId: string;
 	/** Set if the user is this person's host. */
 	hosted: HostedPerson | undefined;
-	/** The paced sessions and the resting readings. */
+	/** The sessions of all kinds. */
 	all: readonly ProgressEntry[];
 	/** The person's groups, and their sessions. */
 	rooms: readonly RoomView[];
@@ -33,15 +33,27 @@ interface Props {
 	badFeelings: number;
 	/** The sessions of the main kind, oldest first, with their measures and trends. */
 	compared: readonly ProgressEntry[];
-	measures: readonly ProgressMeasure[];
+	measures: readonly AnyMeasure[];
 	trends: Trends | undefined;
+	isFeedback: boolean;
 	/** Follows the charts on the screen. */
 	children: Snippet;
 }
 
 /** A person's days of practice, main result and feelings. It prints on one page. It needs at least one session. */
-const { personId, hosted, all, rooms, meetings, badFeelings, compared, measures, trends, children }: Props =
-	$props();
+const {
+	personId,
+	hosted,
+	all,
+	rooms,
+	meetings,
+	badFeelings,
+	compared,
+	measures,
+	trends,
+	isFeedback,
+	children,
+}: Props = $props();
 
 const isOwn = $derived(personId === person.me?.id);
 const mine = $derived(isOwn ? new MyPlan(personId) : undefined);
@@ -117,7 +129,9 @@ function daysTitle(): string {
 		{:else}
 			<h2>No results to compare</h2>
 			<p class="text-sm text-soft">
-				A comparison needs a clear pulse or breathing signal that follows the pacer.
+				{isFeedback
+					? "A comparison needs a usable signal for at least half of a feedback."
+					: "A comparison needs a clear pulse or breathing signal that follows the pacer."}
 			</p>
 		{/if}
 	</section>

@@ -1,5 +1,5 @@
 <script lang="ts">
-import { currentBadFeelings, kindsOf, likeSessions } from "@sensocto/protocol";
+import { currentBadFeelings, differingConditions, kindsOf, likeSessions } from "@sensocto/protocol";
 import type { ProgressEntry } from "@sensocto/protocol/schemas";
 import { untrack } from "svelte";
 import { ApiError } from "../../api/api-error.ts";
@@ -11,13 +11,20 @@ import PageHeader from "../../features/page-header/page-header.svelte";
 import { conditionsText } from "../../features/practice/condition-texts.ts";
 import { type Course, readCourse } from "../../features/practice/course.ts";
 import { DemoHistory } from "../../features/practice/demo-history.svelte.ts";
+import { feedbackMeasures } from "../../features/practice/feedback-measures.ts";
 import { practiceOnDevice } from "../../features/practice/own-week.svelte.ts";
 import PausedSharing from "../../features/practice/paused-sharing.svelte";
 import { practiceApi, progressHref } from "../../features/practice/practice-api.ts";
 import PracticeSharing from "../../features/practice/practice-sharing.svelte";
 import ProgressChart from "../../features/practice/progress-chart.svelte";
-import { measuresFor, restingMeasures, valuesOf } from "../../features/practice/progress-measures.ts";
+import {
+	type AnyMeasure,
+	measuresFor,
+	restingMeasures,
+	valuesOf,
+} from "../../features/practice/progress-measures.ts";
 import TrendSentence from "../../features/practice/trend-sentence.svelte";
+import { trendIn } from "../../features/practice/trend-text.ts";
 import { MAX_FOR_RANGE, MIN_FOR_RANGE } from "../../features/practice/usual-range.ts";
 import { sinceJoining } from "../../features/sessions/attendance.ts";
 import { person } from "../../stores/account/me.svelte.ts";
@@ -43,6 +50,12 @@ const VIEWS = [
 	{ id: "overview", label: "Overview" },
 	{ id: "measures", label: "Measures" },
 	{ id: "sessions", label: "Sessions" },
+] as const;
+
+const SERIES = [
+	{ id: "paced", label: "Paced breathing" },
+	{ id: "feedback", label: "Feedback" },
+	{ id: "resting", label: "Resting readings" },
 ] as const;
 
 const myId = $derived(person.me?.id);
@@ -76,7 +89,13 @@ const course = $derived(
 );
 /** Without the list of people, a paused week would look like a week without practice. */
 const isComplete = $derived(course !== undefined && (isMe || people.value !== undefined));
-const all = $derived(course ? [...course.paced.sessions, ...course.resting.sessions] : []);
+/** The sessions with a pacer or a feedback, newest first. One that has both is in both series. */
+const trained = $derived.by(() => {
+	const paced = course?.paced.sessions ?? [];
+	const others = course?.feedback?.sessions.filter(({ id }) => !paced.some((each) => each.id === id)) ?? [];
+	return [...paced, ...others].sort((a, b) => b.from.localeCompare(a.from));
+});
+const all = $derived(course ? [...trained, ...course.resting.sessions] : []);
 const latest = $derived(all.toSorted((a, b) => b.from.localeCompare(a.from))[0]);
 const rooms = $derived(
 	(myRooms.all ?? []).filter((room) => (isMe ? !isHostOf(room) : hosted?.room_ids.includes(room.id))),
@@ -97,13 +116,18 @@ const isEmpty = $derived(
 
 const defaultView = $derived(router.query.has("kind") || router.query.has("like") ? "measures" : "overview");
 const view = $derived(VIEWS.find(({ id }) => id === router.query.get("view"))?.id ?? defaultView);
-const hasResting = $derived(course !== undefined && course.resting.sessions.length > 0);
-const defaultKind = $derived(hasResting && course?.paced.sessions.length === 0 ? "resting" : "paced");
-const isResting = $derived((router.query.get("kind") ?? defaultKind) === "resting");
+const defaultSeries = $derived.by(() => {
+	if (trained[0]?.pacing.feedback) return "feedback";
+	return trained.length === 0 && all.length > 0 ? "resting" : "paced";
+});
+const series = $derived(SERIES.find(({ id }) => id === router.query.get("kind"))?.id ?? defaultSeries);
+const offeredSeries = $derived(
+	SERIES.filter(({ id }) => id === "paced" || id === series || course?.[id]?.sessions.length),
+);
+const isResting = $derived(series === "resting");
+const isFeedback = $derived(series === "feedback");
 const { sessions, trends } = $derived(
-	isResting
-		? (course?.resting ?? { sessions: [], trends: [] })
-		: (course?.paced ?? { sessions: current?.soFar ?? [], trends: [] }),
+	course?.[series] ?? { sessions: (series === "paced" && current?.soFar) || [], trends: [] },
 );
 
 const personName = $derived(
@@ -116,14 +140,28 @@ const kind = $derived(kindOf(router.query.get("like")) ?? kindOf(trends[0]?.sess
 const kindTrends = $derived(trends.find(({ session_id }) => session_id === kind?.id));
 const compared = $derived(kind ? likeSessions(entries, kind.pacing) : entries);
 const source = $derived((kind ?? sessions[0])?.pacing.source ?? null);
-const measures = $derived(
-	(isResting ? restingMeasures(source) : measuresFor(source)).filter(
-		({ key }) => valuesOf(compared, key).length > 0,
-	),
+const measures = $derived(measuresOfKind().filter(({ key }) => valuesOf(compared, key).length > 0));
+/** The levels of other feedbacks and channels have other scales, so they are not drawn together. */
+const charted = $derived(
+	isFeedback && kind
+		? entries.filter(({ pacing }) =>
+				differingConditions(pacing, kind.pacing).every((each) => each === "length"),
+			)
+		: entries,
 );
 const otherRooms = $derived(
 	person.me?.restricted_to ? [] : (myRooms.all ?? []).filter(({ my_role }) => my_role !== "owner"),
 );
+
+function measuresOfKind(): AnyMeasure[] {
+	if (!isFeedback) return isResting ? restingMeasures(source) : measuresFor(source);
+	if (kind?.pacing.feedback === undefined) return [];
+	const { baseline, mean, onTarget } = feedbackMeasures(
+		kind.pacing.feedback,
+		kind.results.feedback_mean?.value,
+	);
+	return [mean, baseline, onTarget];
+}
 
 async function meetingsIn(roomId: string, who: string) {
 	const [held, members] = await Promise.all([sessionApi.inRoom(roomId), roomApi.members(roomId)]);
@@ -131,7 +169,7 @@ async function meetingsIn(roomId: string, who: string) {
 }
 
 async function load(who: string, signal: AbortSignal): Promise<void> {
-	const onpage = (soFar: readonly ProgressEntry[], kind: "resting" | undefined): boolean => {
+	const onpage = (soFar: readonly ProgressEntry[], kind: string | undefined): boolean => {
 		if (kind === undefined) loaded = { ...current, personId: who, soFar };
 		return true;
 	};
@@ -204,24 +242,18 @@ const hrefOf = (id: string): string =>
 	{#if course && problem}
 		<p class="text-sm text-warn" role="status">Could not update. This is what this device last knew.</p>
 	{/if}
-	{#if view !== "overview" && (hasResting || isResting)}
+	{#if view !== "overview" && offeredSeries.length > 1}
 		<div class="tools">
-			<button
-				type="button"
-				class="chip"
-				aria-pressed={!isResting}
-				onclick={() => router.setQuery({ kind: "paced", like: null })}
-			>
-				Paced breathing
-			</button>
-			<button
-				type="button"
-				class="chip"
-				aria-pressed={isResting}
-				onclick={() => router.setQuery({ kind: "resting", like: null })}
-			>
-				Resting readings
-			</button>
+			{#each offeredSeries as { id, label } (id)}
+				<button
+					type="button"
+					class="chip"
+					aria-pressed={id === series}
+					onclick={() => router.setQuery({ kind: id, like: null })}
+				>
+					{word(label)}
+				</button>
+			{/each}
 		</div>
 	{/if}
 	{#if !isComplete}
@@ -233,10 +265,11 @@ const hrefOf = (id: string): string =>
 			{all}
 			{meetings}
 			{rooms}
-			badFeelings={isMe ? 0 : currentBadFeelings(course!.paced.sessions, session.calendarNow())}
+			badFeelings={isMe ? 0 : currentBadFeelings(trained, session.calendarNow())}
 			{compared}
 			measures={kind ? measures : []}
 			trends={kindTrends}
+			{isFeedback}
 		>
 			{#if latest}
 				<a
@@ -254,9 +287,13 @@ const hrefOf = (id: string): string =>
 		<EmptyState title="Paused">This person has paused the sharing of their practice.</EmptyState>
 	{:else if sessions.length === 0 || (view === "measures" && measures.length === 0)}
 		<EmptyState title="No results yet">
-			{isResting
-				? "Results appear after a resting reading in which the pulse was measured."
-				: "Results appear after a session with paced breathing in which the pulse or breathing was measured."}
+			{#if isFeedback}
+				Results appear after a feedback with a usable signal for at least half of its time.
+			{:else}
+				{isResting
+					? "Results appear after a resting reading in which the pulse was measured."
+					: "Results appear after a session with paced breathing in which the pulse or breathing was measured."}
+			{/if}
 			{#snippet actions()}
 				{#if isOwn}
 					<a class="btn btn-primary" href="/?view=next">Practise</a>
@@ -294,14 +331,14 @@ const hrefOf = (id: string): string =>
 							{measure.unit}
 						</p>
 					</div>
-					{#if kindTrends}
+					{#if kindTrends && trendIn(kindTrends, measure)}
 						<TrendSentence trends={kindTrends} {measure} />
 					{/if}
 					<ProgressChart
-						{entries}
+						entries={charted}
 						{measure}
 						reference={kind?.pacing}
-						trend={kindTrends?.measures[measure.key]}
+						trend={kindTrends && trendIn(kindTrends, measure)}
 					/>
 				</section>
 			{/each}
@@ -312,14 +349,22 @@ const hrefOf = (id: string): string =>
 				break of more than 8 weeks, a trend starts again.
 			</p>
 		{/if}
-		<p class="text-sm text-soft">
-			{isResting ? "Each dot is one resting reading." : "Each dot is the paced breathing of one session."}
-			{compared.length < MIN_FOR_RANGE
-				? `The usual range appears after ${MIN_FOR_RANGE} sessions with the same pace, source and length.`
-				: `The usual range comes from up to ${MAX_FOR_RANGE} recent sessions with the same pace, source and length. If nothing changes, 19 of 20 lie within it. It is hidden during a change.`}
-			Values change with sleep, posture, time of day and the sensor. They describe the signal, and are no
-			measure of health.
-		</p>
+		{#if isFeedback}
+			<p class="text-sm text-soft">
+				Each dot is one session. The time on target depends on that session's target, so it has no trend.
+				Levels change with the sensor and its placement. They describe the signal, and are no measure of
+				health.
+			</p>
+		{:else}
+			<p class="text-sm text-soft">
+				{isResting ? "Each dot is one resting reading." : "Each dot is the paced breathing of one session."}
+				{compared.length < MIN_FOR_RANGE
+					? `The usual range appears after ${MIN_FOR_RANGE} sessions with the same pace, source and length.`
+					: `The usual range comes from up to ${MAX_FOR_RANGE} recent sessions with the same pace, source and length. If nothing changes, 19 of 20 lie within it. It is hidden during a change.`}
+				Values change with sleep, posture, time of day and the sensor. They describe the signal, and are no
+				measure of health.
+			</p>
+		{/if}
 	{/if}
 	{#if view === "sessions" && sessions.length > 0}
 		<SessionList {sessions} {hrefOf} />

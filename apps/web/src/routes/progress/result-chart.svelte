@@ -3,14 +3,14 @@ import type { ProgressEntry } from "@sensocto/protocol/schemas";
 import { mean } from "@sensocto/signals";
 import { valueTicks } from "../../charts/chart-scale.ts";
 import { type Period, within } from "../../features/practice/course-weeks.ts";
-import { type ProgressMeasure, valuesOf } from "../../features/practice/progress-measures.ts";
+import { type AnyMeasure, valueIn, valuesOf } from "../../features/practice/progress-measures.ts";
 import { numberText, roundedText } from "../../text/number-text.ts";
 import WeekAxis from "./week-axis.svelte";
 
 interface Props {
 	/** Sessions of one kind. */
 	entries: readonly ProgressEntry[];
-	measure: ProgressMeasure;
+	measure: AnyMeasure;
 	weeks: readonly Period[];
 	period: Period;
 }
@@ -19,7 +19,7 @@ interface Props {
 const { entries, measure, weeks, period }: Props = $props();
 
 const { digits, key, scale, unit } = $derived(measure);
-const measured = $derived(within(period, entries).filter(({ results }) => results[key].value !== null));
+const measured = $derived(within(period, entries).filter((entry) => valueIn(entry, key) !== null));
 const ticks = $derived(typeof scale === "number" ? valueTicks(valuesOf(measured, key), scale) : scale);
 
 // Positions are percentages, so that the chart fits any width, also in print.
@@ -45,14 +45,16 @@ const meansText = $derived(means.map(({ value }) => [numberText(value, digits), 
 		>
 			{#each ticks as tick (tick)}
 				<line class="stroke-line" x2="100%" y1="{top(tick)}%" y2="{top(tick)}%" />
-				<text x="-6" y="{top(tick)}%" dy="3.5" text-anchor="end">{roundedText(tick, 1)}</text>
+				<text x="-6" y="{top(tick)}%" dy="3.5" text-anchor="end">
+					{roundedText(tick, Math.max(1, digits))}
+				</text>
 			{/each}
 			{#each measured as entry (entry.id)}
 				<circle
 					class="fill-(--s1)"
 					opacity={means.length > 1 ? 0.4 : 1}
 					cx="{left(entry)}%"
-					cy="{top(entry.results[key].value!)}%"
+					cy="{top(valueIn(entry, key)!)}%"
 					r="2.5"
 				/>
 			{/each}

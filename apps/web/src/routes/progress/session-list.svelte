@@ -36,7 +36,12 @@ function tagsOf(index: number): string[] {
 							{/each}
 						</small>
 					</span>
-					{#if pacing.is_resting}
+					{#if pacing.feedback}
+						{@const onTarget = results.feedback_on_target?.value ?? null}
+						{#if onTarget !== null}
+							<span class="text-sm text-soft">{numberText(onTarget, 0)} % on target</span>
+						{/if}
+					{:else if pacing.is_resting}
 						{#if results.heart_rate.value !== null}
 							<span class="text-sm text-soft">{numberText(results.heart_rate.value, 0)} bpm</span>
 						{/if}

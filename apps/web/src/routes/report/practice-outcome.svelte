@@ -3,6 +3,7 @@ import { isComparable, likeSessions } from "@sensocto/protocol";
 import type { ProgressEntry, Report } from "@sensocto/protocol/schemas";
 import { valuesOf } from "../../features/practice/progress-measures.ts";
 import { MIN_FOR_RANGE } from "../../features/practice/usual-range.ts";
+import FeedbackResult from "./feedback-result.svelte";
 import { headlineOf } from "./headline.ts";
 import OneResult from "./one-result.svelte";
 import ResonanceOutcome from "./resonance-outcome.svelte";
@@ -30,6 +31,8 @@ const remark = $derived.by(() => {
 
 {#if person?.resonance}
 	<div class="report"><ResonanceOutcome {report} /></div>
+{:else if person?.feedback}
+	<FeedbackResult results={person.feedback.results} trained={person.feedback.pacing.feedback!} />
 {:else if person?.resting}
 	<RestingOutcome {person} {...person.resting} {earlier} />
 {:else}

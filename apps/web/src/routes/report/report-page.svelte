@@ -12,6 +12,7 @@ import { timeRangeHref } from "../../charts/compare/time-range-href.ts";
 import DetrendToggle from "../../features/analysis/detrend-toggle.svelte";
 import { outbox } from "../../features/outbox/outbox.svelte.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
+import { progressHref } from "../../features/practice/practice-api.ts";
 import PracticeDone from "../../features/practice/practice-done.svelte";
 import PracticeFeeling from "../../features/practice/practice-feeling.svelte";
 import { MIN_FOR_RANGE } from "../../features/practice/usual-range.ts";
@@ -31,8 +32,11 @@ import { Loaded } from "../../ui/loaded.svelte.ts";
 import Loading from "../../ui/loading.svelte";
 import Problem from "../../ui/problem.svelte";
 import type { PageProps } from "../pages.ts";
+import { hasBody } from "./body-results.ts";
 import CourseCharts from "./course-charts.svelte";
 import { earlierResults, isLentSensor } from "./earlier-results.ts";
+import FeedbackResult from "./feedback-result.svelte";
+import FeedbackTables from "./feedback-tables.svelte";
 import GroupOutcome from "./group-outcome.svelte";
 import GroupResults from "./group-results.svelte";
 import PersonOutcome from "./person-outcome.svelte";
@@ -65,6 +69,8 @@ const everyone = $derived((whole.value ?? report)?.people ?? []);
 const first = $derived(report?.people[0]);
 const single = $derived(report?.room_id && report.people.length === 1 ? first : undefined);
 const only = $derived(single?.id ?? null);
+/** In a session with a feedback, a person without a heart or breathing signal gets no empty tables of these. */
+const measured = $derived(report?.people.filter((person) => !person.feedback || hasBody(person)) ?? []);
 const hasMainResult = $derived((first?.paced ?? first?.resting) !== undefined);
 // A report without a main result always shows its tables.
 const hasDetails = $derived(router.query.get("details") !== null || !hasMainResult);
@@ -73,8 +79,10 @@ const isParticipant = $derived(chosen === null && only !== null && only === read
 const isOwn = $derived(isParticipant || (only !== null && chosen !== null));
 // Someone else may have worn a lent sensor last week, so its sessions are compared only on request.
 let confirmed = $state<string>();
-const needsConfirmation = $derived(single !== undefined && isLentSensor(single) && confirmed !== only);
-const isCompared = $derived(only !== null && !needsConfirmation);
+const needsConfirmation = $derived(
+	measured.length > 0 && single !== undefined && isLentSensor(single) && confirmed !== only,
+);
+const isCompared = $derived(only !== null && !needsConfirmation && measured.length > 0);
 const earlier = $derived(
 	isCompared && single && (single.pacing ?? single.resting) && !single.resonance
 		? new Loaded(earlierResults(report!, single, EARLIER))
@@ -206,8 +214,11 @@ const remove = () =>
 				<EmptyState title="No results">
 					{report.is_practice
 						? "Nothing was measured. To get results, choose what to measure before you start."
-						: "A report needs heart or breathing signals whose history you may view."}
+						: "A report needs a feedback, or heart or breathing signals, whose history you may view."}
 				</EmptyState>
+			{/if}
+			{#if single?.feedback}
+				<FeedbackResult results={single.feedback.results} trained={single.feedback.pacing.feedback!} />
 			{/if}
 			<div>
 				{#if first}
@@ -233,6 +244,7 @@ const remove = () =>
 				</div>
 			{/if}
 			<KeepOrDelete class="card-surface p-4 print:hidden" />
+			<FeedbackTables {report} />
 			<CourseCharts {report} />
 			{#if report.notes.length > 0}
 				<section class="block long" data-testid="report-notes">
@@ -264,6 +276,9 @@ const remove = () =>
 					</button>
 				{/if}
 				<button type="button" class="btn" disabled={isIncomplete} onclick={() => print()}>Print</button>
+				{#if single?.feedback}
+					<a class="btn" href={progressHref(isParticipant ? undefined : single.id)}>Progress</a>
+				{/if}
 				{#if report.is_practice}
 					<a class="btn" href="/">Home</a>
 				{:else if report.room_id && !hasLostRoom}
@@ -297,7 +312,7 @@ const remove = () =>
 						<a class="btn" href={signalsHref(report)}>View signals</a>
 					{/if}
 				</div>
-				{#each report.people as person (person.id)}
+				{#each measured as person (person.id)}
 					<PersonResults {report} {person} />
 				{/each}
 				{#if comparison?.value && comparison.value.sessions.length > 1}
@@ -316,8 +331,10 @@ const remove = () =>
 					<Loading problem={messageOf(group)}>Analysing …</Loading>
 				{/if}
 				{#if first}
-					<ReportGuide hasGroup={groups.length > 0} hasSwing={first.resonance !== undefined} />
-					{#if !isParticipant || detrend !== null}
+					{#if first.feedback || report.people.some(hasBody)}
+						<ReportGuide people={report.people} hasGroup={groups.length > 0} />
+					{/if}
+					{#if measured.length > 0 && (!isParticipant || detrend !== null)}
 						<details class="print:hidden" open={untrack(() => detrend !== null)}>
 							<summary class="touch-target content-center text-link">Analysis options</summary>
 							<DetrendToggle value={detrend} onchange={(method) => router.setQuery({ detrend: method })} />

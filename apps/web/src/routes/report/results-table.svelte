@@ -7,7 +7,7 @@ export interface Row {
 	readonly label: string;
 	readonly detail?: string;
 	readonly paced?: boolean;
-	readonly cells: Readonly<Record<string, Measurement>>;
+	readonly cells: Readonly<Record<string, Measurement | undefined>>;
 }
 
 /** A column of results. */
@@ -34,13 +34,15 @@ interface Props {
 	rows: readonly Row[];
 	/** The type of signal that gave the beats. */
 	source?: string | null | undefined;
+	/** Replaces a table without data. */
+	empty?: string;
 }
 
-const { label, heading, columns, rows, source }: Props = $props();
+const { label, heading, columns, rows, source, empty }: Props = $props();
 
 /** A signal that was never shared would only fill its columns with "No data". */
 const shown = $derived(
-	columns.filter(({ key }) => rows.some(({ cells }) => cells[key] && cells[key].problem !== "no_data")),
+	columns.filter(({ key }) => rows.some(({ cells }) => cells[key] && cells[key]?.problem !== "no_data")),
 );
 const problems = $derived(
 	new Set(rows.flatMap(({ cells }) => shown.flatMap(({ key }) => cells[key]?.problem ?? []))),
@@ -54,7 +56,7 @@ function cellText(cell: Measurement | undefined, digits: number): string {
 </script>
 
 {#if shown.length === 0}
-	<p>No heart or breathing signal was shared or stored for this time.</p>
+	<p>{empty ?? "No heart or breathing signal was shared or stored for this time."}</p>
 {:else}
 	<ScrollRegion {label}>
 		<table class="w-full text-right [&_:is(th,td)]:p-1.25 min-[761px]:not-print:[&_:is(th,td)]:px-2.5">

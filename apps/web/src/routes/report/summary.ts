@@ -3,6 +3,7 @@ import { median } from "@sensocto/signals";
 import { activeLengthOf } from "../../charts/chart-scale.ts";
 import { duration } from "../../text/duration.ts";
 import { roundedText } from "../../text/number-text.ts";
+import { hasBody } from "./body-results.ts";
 
 /** A measure before and during the main phase, rounded, and whose it is. `who` is undefined for the reader. */
 interface Change {
@@ -26,6 +27,7 @@ export function summaryOf(report: Report, isOwn: boolean): string[] {
 				? "A ring marks the rate at which a person's heart rate rose and fell most."
 				: resonanceText(first.resonance),
 		];
+	if (first?.feedback && !report.people.some(hasBody)) return [pacerText(report) ?? lengthText(report)];
 	const [breathing, heart] = [
 		changeOf(report, "breathing_rate", isOwn),
 		changeOf(report, "heart_rate", isOwn),

@@ -1,5 +1,5 @@
 <script lang="ts">
-import { LOBBY_ROOM_ID } from "@sensocto/protocol";
+import { LOBBY_ROOM_ID, usesPhones } from "@sensocto/protocol";
 import { untrack } from "svelte";
 import { Attempt } from "../../api/attempt.svelte.ts";
 import { roomApi, roomHref } from "../../api/room-api.ts";
@@ -73,6 +73,12 @@ const asksToJoin = $derived(
 	isAtJoinUrl ||
 		callNow.interrupted?.id === roomId ||
 		(isExpected && declinedId !== roomId && meeting.roomId !== roomId),
+);
+
+const hostTypes = $derived(
+	sensors
+		.filter((sensor) => live.isOfHost(sensor))
+		.flatMap(({ attributes }) => attributes.map(({ attribute_type }) => attribute_type)),
 );
 
 /** The last session whose end the stage has announced. */
@@ -184,7 +190,13 @@ const join = () => joining.run(() => roomApi.joinOpen(roomId));
 	<div data-whole-page>
 		<OnDemand load={() => import("../../features/meeting/join-form.svelte")}>
 			{#snippet children(JoinForm)}
-				<JoinForm {room} {takesPart} action="Join" {enter}>
+				<JoinForm
+					{room}
+					{takesPart}
+					usesPhones={usesPhones(live.guided?.plan, hostTypes)}
+					action="Join"
+					{enter}
+				>
 					<p>
 						{#if callNow.interrupted?.id === roomId}
 							You left when the page reloaded. Join again to continue.

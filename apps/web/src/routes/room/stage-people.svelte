@@ -75,6 +75,10 @@ const isCircleLarge = $derived(view === "pacer" || (view === "people" && !hasLar
 const ringed = $derived(
 	people.filter(({ body, id }) => isCircleLarge || body || !videos.some(({ personId }) => personId === id)),
 );
+/** Beside another view, a session without a pacer shows the rings only if they have something to show. */
+const hasCircle = $derived(
+	isCircleLarge || !live.guided || live.isPaced || (isMeasured && view !== "feedback"),
+);
 const hasRows = $derived(live.mayChange && rows.some(({ isMe }) => !isMe));
 
 function restText(): string {
@@ -115,9 +119,11 @@ function muteOf(person: RoomPerson): (() => void) | undefined {
 	/>
 {/if}
 <div class="flex min-h-0 min-w-0 flex-col px-2" style:grid-area={isCircleLarge ? "main" : "below"}>
-	<BreathingCircle people={ringed} {clock} {colorOf} {microphoneOf} {pausedIds} isRow={!isCircleLarge}>
-		<PacerView {live} {clock} restText={isCircleLarge ? restText() : undefined} isSmall={!isCircleLarge} />
-	</BreathingCircle>
+	{#if hasCircle}
+		<BreathingCircle people={ringed} {clock} {colorOf} {microphoneOf} {pausedIds} isRow={!isCircleLarge}>
+			<PacerView {live} {clock} restText={isCircleLarge ? restText() : undefined} isSmall={!isCircleLarge} />
+		</BreathingCircle>
+	{/if}
 	<Problem message={muting.problem} />
 </div>
 {#if isCircleLarge && me && (me.body || (live.isOnDevice && meeting.sources.length > 0))}

@@ -11,6 +11,7 @@ import { followRoomClock } from "../../features/rooms/room-time.svelte.ts";
 import HeldControl from "../../features/rooms/surfaces/control/held-control.svelte";
 import { enabledSurfaces } from "../../features/rooms/surfaces/registry.ts";
 import SurfacePanel from "../../features/rooms/surfaces/surface-panel.svelte";
+import type { DeviceStore } from "../../features/sessions/feedback/feedback-steps.ts";
 import { announcePhases } from "../../features/sessions/follow-phases.svelte.ts";
 import SessionBar from "../../features/sessions/session-bar.svelte";
 import { peopleOf } from "../../lenses/people/people-of.ts";
@@ -19,6 +20,7 @@ import { viewClock } from "../../stores/clock/view-clock.svelte.ts";
 import { directory } from "../../stores/directory.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { pulse } from "../../stores/pulse.svelte.ts";
+import OnDemand from "../../ui/on-demand.svelte";
 import LeaveQuestion from "./leave-question.svelte";
 import StageControls from "./stage-controls.svelte";
 import StageHeader from "./stage-header.svelte";
@@ -34,6 +36,8 @@ interface Props {
 	signals?: Snippet;
 	/** Appears below the pacer. */
 	children?: Snippet;
+	/** Keeps a feedback on this device. By default, its results are shared with the room. */
+	feedbackStore?: DeviceStore;
 	/** Default: leaves the meeting. */
 	onleave?: () => void;
 	/** Called when no session is running, and its last breath and chime have ended. */
@@ -41,7 +45,7 @@ interface Props {
 }
 
 /** A joined room: one main thing, the people, and the controls. */
-const { live, room, signals, children, onleave = meeting.leave, onended }: Props = $props();
+const { live, room, signals, children, feedbackStore, onleave = meeting.leave, onended }: Props = $props();
 
 const small = new MediaQuery("(max-width: 760px), (orientation: landscape) and (max-height: 500px)");
 const isCompact = $derived(small.current && Boolean(live.guided) && !live.mayChange);
@@ -80,12 +84,15 @@ const shared = $derived.by(() => {
 	const hasVideo = item !== undefined && item.kind !== "audio";
 	const scene = surfaces.includes("object3d") ? live.surface<SharedObject3D>("object3d") : undefined;
 	const hasScene = scene !== undefined && scene.items.length > 0;
+	const hasNoBody = !room.is_practice && peopleOf(live.sensors).length === 0;
 	return groupView({
 		hasScreen: screen !== undefined,
 		isPaced: live.isPaced,
+		hasFeedback: live.guided?.phases.at(-1)?.feedback !== undefined,
 		isVideoPlaying: hasVideo && media?.player.state === "playing",
 		isSceneControlled: hasScene && scene.control.holder !== null,
-		hasOnlyDevices: !live.guided && live.sensors.length > 0 && peopleOf(live.sensors).length === 0,
+		hasEmptyCircle: live.guided !== null && hasNoBody,
+		hasOnlyDevices: live.sensors.length > 0 && hasNoBody,
 		followable: [
 			...(hasVideo ? ["media"] : []),
 			...(hasScene ? ["object3d"] : []),
@@ -144,6 +151,20 @@ $effect(() => {
 			<div class="surface" hidden={view !== name}>
 				<SurfacePanel {name} {live} mayForce={live.mayChange} {clock} {now} />
 			</div>
+		{/each}
+		<!-- The list keeps the session for a component that is being removed. -->
+		{#each live.guided?.plan.some(({ feedback }) => feedback) ? [live.guided] : [] as guided (guided.id)}
+			<OnDemand load={() => import("../../features/sessions/feedback/stage-feedback.svelte")}>
+				{#snippet children(StageFeedback)}
+					<StageFeedback
+						{live}
+						{room}
+						{guided}
+						isShown={view === "feedback" || view === "media"}
+						store={feedbackStore}
+					/>
+				{/snippet}
+			</OnDemand>
 		{/each}
 		{#if view === "signals"}
 			<StageSignals {live}>{@render signals?.()}</StageSignals>

@@ -1,8 +1,9 @@
 import { z } from "zod";
 import { overlongStage, PACER_LIMITS } from "../../pacer.ts";
+import { feedbackSchema } from "../feedback-schema.ts";
 import { rhythmSchema } from "./session-responses.ts";
 
-/** The rhythm, length and weekly goal of practice at home. */
+/** The rhythm or feedback, the length and the weekly goal of practice at home. */
 export const practicePlanSchema = z.object({
 	rhythm: rhythmSchema
 		.refine((rhythm) => overlongStage(rhythm) === undefined, {
@@ -10,6 +11,9 @@ export const practicePlanSchema = z.object({
 		})
 		.nullable()
 		.describe("If null, each person breathes at their resonance rate."),
+	feedback: feedbackSchema
+		.optional()
+		.describe("If set, the practice has this feedback instead of the pacer."),
 	minutes: z.int().min(1).max(60).describe("The length of one practice."),
 	days_per_week: z.int().min(1).max(7).nullable().describe("Null if there is no goal."),
 });

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { feedbackSchema } from "../feedback-schema.ts";
 import { feelingSchema } from "./finished-practice.ts";
 import { goalsSchema, storedPlanSchema } from "./plan-responses.ts";
 import { annotationSchema } from "./room-responses.ts";
@@ -57,6 +58,26 @@ const pacedSchema = z.object({
 /** One person's results over all paced phases of a session. */
 export type PacedResults = z.infer<typeof pacedSchema>;
 
+const feedbackResultsSchema = z.object({
+	feedback_mean: measurementSchema.describe("Mean level after the baseline, without artifacts."),
+	feedback_baseline: measurementSchema.describe("Mean level during the baseline."),
+	feedback_target: measurementSchema.describe("Mean target."),
+	feedback_on_target: measurementSchema.describe("Percentage of the time after the baseline with a reward."),
+});
+
+/** One person's results in a feedback. Levels are in the unit of its expression. */
+export type FeedbackResults = z.infer<typeof feedbackResultsSchema>;
+
+const trainedSchema = feedbackSchema.pick({ signal_type: true, expression: true, direction: true }).extend({
+	channel: z.string().nullable().describe("The attribute id of the trained signal. Null if it is unknown."),
+	unit: z.string().nullable().describe("The unit of the trained signal."),
+});
+
+/** A feedback, and the signal with which a person has trained it. */
+export type Trained = z.infer<typeof trainedSchema>;
+
+const sessionResultsSchema = pacedSchema.extend(feedbackResultsSchema.partial().shape);
+
 const followingSchema = z.object({
 	verdict: z.enum(["followed", "partly", "not_followed", "unclear"]),
 	basis: z.enum(["breathing", "heart"]).describe("The measured breaths, or the rhythm of the heartbeat."),
@@ -85,15 +106,20 @@ const pacingSchema = z.object({
 		.describe(
 			"Set for a resting reading. The fields then describe all phases, and the time with a heart rate.",
 		),
+	feedback: trainedSchema
+		.optional()
+		.describe("Set for a feedback. The fields then describe its phases, and the time with a usable level."),
 	pacer_rate: z
 		.object({ min: z.number(), max: z.number() })
 		.nullable()
 		.describe("Null if it was not stored."),
 	duration_s: z.number().describe("Length of the paced phases, without pauses."),
 	source: z
-		.enum(["heart", "pulse", "breathing"])
+		.enum(["heart", "pulse", "breathing", "feedback"])
 		.nullable()
-		.describe("`pulse` is a pulse wave, `heart` any other heart sensor, and `breathing` no heart sensor."),
+		.describe(
+			"`pulse` is a pulse wave, `heart` any other heart sensor, `breathing` no heart sensor, and `feedback` the trained signal.",
+		),
 	measured_percent: z
 		.number()
 		.describe("Share of the paced time with coherence, or else a breathing rate, or else a heart rate."),
@@ -149,9 +175,14 @@ const personSchema = z.object({
 				hf: measurementSchema.describe("In ms²."),
 				corrected_beats: measurementSchema.describe("Percentage of the beats that were left out."),
 				following: followingSchema.nullable().describe("Null without breaths, coherence or a pacer."),
+				...feedbackResultsSchema.partial().shape,
 			}),
 		)
-		.describe("One entry per phase."),
+		.describe("One entry per phase. Only a phase with a feedback has its results."),
+	trained: z
+		.array(trainedSchema.nullable())
+		.optional()
+		.describe("In a session with a feedback, one entry per phase. Null for a phase without one."),
 	interruptions: z
 		.array(interruptionSchema)
 		.optional()
@@ -165,7 +196,11 @@ const personSchema = z.object({
 	resting: z
 		.object({ results: pacedSchema, pacing: pacingSchema })
 		.optional()
-		.describe("In a practice without a paced phase, the means of all phases and their conditions."),
+		.describe("In a practice without a pacer or feedback, the means of all phases and their conditions."),
+	feedback: z
+		.object({ results: sessionResultsSchema, pacing: pacingSchema })
+		.optional()
+		.describe("The means over the phases of the feedback that ran longest, and their conditions."),
 	resonance: z
 		.object({
 			rate: z.number().nullable(),
@@ -247,21 +282,34 @@ export type Trend = z.infer<typeof trendSchema>;
 
 const trendsSchema = z.object({
 	session_id: z.string().describe("The newest session of this kind."),
-	conditions: pacingSchema.pick({ is_resting: true, pacer_rate: true, source: true, duration_s: true }),
+	conditions: pacingSchema.pick({
+		is_resting: true,
+		feedback: true,
+		pacer_rate: true,
+		source: true,
+		duration_s: true,
+	}),
 	from: z.iso.datetime().describe("The start of the first session."),
 	to: z.iso.datetime().describe("The start of the last session."),
-	measures: z.record(pacedSchema.keyof(), trendSchema),
+	measures: z.object({
+		coherence: trendSchema,
+		heart_swing: trendSchema,
+		heart_rate: trendSchema,
+		rmssd: trendSchema,
+		breathing_rate: trendSchema,
+		feedback_mean: trendSchema.optional().describe("Present for a feedback."),
+	}),
 });
 
 /** The trends in one kind of session. */
 export type Trends = z.infer<typeof trendsSchema>;
 
-/** One person's results in their finished paced sessions, newest first. */
+/** One person's results in their finished sessions, newest first. */
 export const progressSchema = z.object({
 	sessions: z.array(
 		outlineSchema.pick({ id: true, name: true, from: true, is_practice: true }).extend({
 			person_name: z.string(),
-			results: pacedSchema,
+			results: sessionResultsSchema,
 			pacing: pacingSchema,
 			feeling: personSchema.shape.feeling,
 		}),
@@ -277,7 +325,7 @@ export const progressSchema = z.object({
 
 export type Progress = z.infer<typeof progressSchema>;
 
-/** One person's results in one paced session. */
+/** One person's results in one session. */
 export type ProgressEntry = Progress["sessions"][number];
 
 /** A person's recent results, and what in them may need a host's attention. */

@@ -181,6 +181,9 @@ export const invitationSchema = z.object({
 	is_public: z.boolean(),
 	waiting_room: z.boolean(),
 	calls_enabled: z.boolean(),
+	uses_phones: z
+		.boolean()
+		.describe("Whether the room has a use for the pulse and breathing that phones measure."),
 	...roomPrivacySchema.shape,
 });
 

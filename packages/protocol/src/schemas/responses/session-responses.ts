@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { PACER_LIMITS } from "../../pacer.ts";
 import { SESSION_LIMITS } from "../../session-limits.ts";
+import { feedbackSchema } from "../feedback-schema.ts";
 import { recordingChangeSchema, recordingSchema } from "./recording-responses.ts";
 import { assignmentsSchema, type Wearer } from "./wearer-responses.ts";
 
@@ -42,6 +43,7 @@ export const plannedPhaseSchema = z.object({
 		.describe("Null if the phase lasts until a host starts the next one."),
 	paced: z.boolean().default(false).describe("Whether the room's pacer runs during the phase."),
 	rhythm: rhythmSchema.optional().describe("Set on the pacer when the phase starts. Default: unchanged."),
+	feedback: feedbackSchema.optional().describe("Each person's browser runs it on their own signal."),
 });
 
 export type PlannedPhase = z.infer<typeof plannedPhaseSchema>;
@@ -54,6 +56,7 @@ export const sessionPhaseSchema = z.object({
 	from: z.iso.datetime(),
 	to: z.iso.datetime().nullable().describe("Null while the phase is running."),
 	paced: z.boolean(),
+	feedback: feedbackSchema.optional(),
 	pacer_rate: z
 		.object({
 			min: z.number(),
@@ -113,6 +116,17 @@ export interface RunningSession extends SessionProgress {
 	readonly pauses: readonly { readonly user_id: string; readonly name: string }[];
 	/** The assigned sensors whose wearers this person may know. Absent if there are none. */
 	readonly wearers?: readonly Wearer[];
+	/** The last target that a host has set for the recipient. */
+	readonly target?: MovedTarget;
+}
+
+/** A target that a host has set for one person's feedback. */
+export interface MovedTarget {
+	/** Index of the phase whose feedback it belongs to. */
+	readonly phase: number;
+	readonly value: number;
+	/** Counts the person's targets in the session, so that a browser applies each of them once. */
+	readonly number: number;
 }
 
 /** Request to start a session. */
@@ -137,4 +151,10 @@ export const nextPhaseSchema = z.object({
 		.min(0)
 		.describe("Index of the running phase. A repeated or late request therefore cannot skip a phase."),
 	phase: plannedPhaseSchema.optional().describe("A new phase to start. Default: the next one of the plan."),
+});
+
+/** Request to move a person's target. */
+export const targetChangeSchema = z.object({
+	current: z.int().min(0).describe("Index of the running phase, which must have a feedback."),
+	target: z.number().describe("In the unit of the feedback's level."),
 });

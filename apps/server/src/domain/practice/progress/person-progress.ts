@@ -6,11 +6,17 @@ import type { Identity } from "../../../policy/identity.ts";
 import type { SignalOpener } from "../../reading/signal-opener.ts";
 import type { SessionFilter } from "../../recordings/sessions/sessions.ts";
 import { type Reader, readerOf } from "../../reports/member-signals.ts";
-import { SUMMARY } from "../../reports/person-results.ts";
+import { type Analysed, SUMMARY } from "../../reports/person-results.ts";
 import type { ReportAccess } from "../../reports/report-access.ts";
 import { isResonanceTest } from "../../reports/resonance.ts";
 import { getAll, type Lookup, type SessionResults } from "../../reports/session-results.ts";
-import { type Attendance, isPacedSession, isRestingReading, type Subject } from "../../reports/subjects.ts";
+import {
+	type Attendance,
+	isFeedbackSession,
+	isPacedSession,
+	isRestingReading,
+	type Subject,
+} from "../../reports/subjects.ts";
 import { isBeforeBreak, trendsOf } from "./trends.ts";
 
 /** Maximum number of resonance tests that are analysed to find one that names a rate. */
@@ -19,6 +25,26 @@ const MAX_TESTS = 5;
 const BATCH = 80;
 /** Trends count as ready if at most this many sessions need an analysis. */
 const MAX_UNREADY = 12;
+
+/** The kinds of list: the sessions that each has, and the part of a person's results that it shows. */
+const KINDS = {
+	paced: { has: isPacedSession, partOf: pacedPart },
+	resting: { has: isRestingReading, partOf: ({ resting }) => resting! },
+	feedback: { has: isFeedbackSession, partOf: ({ feedback }) => feedback! },
+	/** The list for a host's overview. */
+	training: {
+		has: (subject) => isPacedSession(subject) || isFeedbackSession(subject),
+		partOf: (results) => (results.paced ? pacedPart(results) : results.feedback!),
+	},
+} satisfies Record<string, { has(subject: Subject): boolean; partOf(results: Results): Part }>;
+
+type Kind = keyof typeof KINDS;
+type Results = Analysed["results"];
+type Part = Pick<ProgressEntry, "pacing" | "results">;
+
+function pacedPart({ paced, pacing }: Results): Part {
+	return { results: paced!, pacing: pacing! };
+}
 
 /** Dependencies of {@link PersonProgress}. */
 export interface PersonProgressContext {
@@ -30,12 +56,12 @@ export interface PersonProgressContext {
 /** Selects a page of a person's results. The route describes the fields. */
 export interface ProgressQuery {
 	readonly before?: string | undefined;
-	readonly kind?: "paced" | "resting" | undefined;
+	readonly kind?: Kind | undefined;
 	readonly limit: number;
 	readonly trends?: "wait" | "if_ready" | undefined;
 }
 
-/** Selects a person's recent paced sessions. */
+/** Selects a person's recent sessions with a pacer or a feedback. */
 export interface RecentQuery {
 	/** All sessions from this time on are selected, in ISO 8601. */
 	readonly from: string;
@@ -61,6 +87,7 @@ interface Newest {
 
 /** Some of a person's sessions, newest first, and the way to the earlier ones. */
 interface Batch {
+	readonly kind: Kind;
 	readonly attendances: readonly Attendance[];
 	readonly lookups: readonly Lookup[];
 	/** The newest of the earlier sessions. */
@@ -70,7 +97,7 @@ interface Batch {
 }
 
 /** The sessions of a person that have not been looked up yet. */
-type Unread = Pick<Batch, "rest"> & Partial<Pick<Batch, "next">>;
+type Unread = Pick<Batch, "kind" | "rest"> & Partial<Pick<Batch, "next">>;
 
 /** Reads a person's results over many sessions. An unknown person has none. */
 export class PersonProgress {
@@ -84,20 +111,22 @@ export class PersonProgress {
 	async page(
 		who: Identity,
 		personId: string,
-		{ before, kind, limit, trends }: ProgressQuery,
+		{ before, kind = "paced", limit, trends }: ProgressQuery,
 		work: Work,
 	): Promise<Progress> {
 		const reader = readerOf(this.#context.opener, who, work);
 		const filter = {
 			before: before === undefined ? undefined : new Date(before),
 			isUnpacedPractice: kind === "resting",
+			hasFeedback: kind === "feedback",
 		};
 		const isListed: IsListed = (_, index) => index <= limit;
-		const rest = this.#attended(reader, personId, { ...filter, expected: BATCH + 1 });
+		const rest = this.#attended(reader, personId, kind, { ...filter, expected: BATCH + 1 });
 		const course =
-			trends && (await this.#sinceBreak(reader, await this.#nextBatch(reader, { rest }), trends, isListed));
+			trends &&
+			(await this.#sinceBreak(reader, await this.#nextBatch(reader, { kind, rest }), trends, isListed));
 		const hasPage = course !== undefined && (course.entries.length >= limit || !course.hasMore);
-		const { entries, hasMore } = hasPage ? course : await this.#newest(reader, personId, filter, limit);
+		const { entries, hasMore } = hasPage ? course : await this.#newest(reader, personId, kind, filter, limit);
 		return {
 			sessions: entries.slice(0, limit),
 			has_more: hasMore || entries.length > limit,
@@ -111,7 +140,7 @@ export class PersonProgress {
 	 */
 	async recent(reader: Reader, personIds: readonly string[], query: RecentQuery): Promise<Recent[]> {
 		const attended = await this.#context.access.attendedByEach(reader.who, personIds, BATCH + 1);
-		const unread = attended.map((all) => ({ rest: only(isPacedSession, all) }));
+		const unread = attended.map((all): Unread => ({ kind: "training", rest: only(KINDS.training.has, all) }));
 		const found: Recent[] = [];
 		for (const batch of await this.#nextBatches(reader, unread))
 			found.push(await this.#recentOf(reader, batch, query));
@@ -126,7 +155,7 @@ export class PersonProgress {
 			return { sessions, known: course.entries, trends: trendsOf(course.entries).slice(0, 1) };
 		}
 		const listed = first.attendances.filter(({ subject }, index) => isRecent(subject.outline.from, index));
-		const sessions = await entriesOf(listed, first.lookups.slice(0, listed.length));
+		const sessions = await entriesOf(first.kind, listed, first.lookups.slice(0, listed.length));
 		return { sessions, known: sessions };
 	}
 
@@ -149,13 +178,19 @@ export class PersonProgress {
 		return { rate: null };
 	}
 
-	async #newest(reader: Reader, personId: string, filter: SessionFilter, limit: number): Promise<Newest> {
+	async #newest(
+		reader: Reader,
+		personId: string,
+		kind: Kind,
+		filter: SessionFilter,
+		limit: number,
+	): Promise<Newest> {
 		const found: Attendance[] = [];
-		for await (const attendance of this.#attended(reader, personId, filter))
+		for await (const attendance of this.#attended(reader, personId, kind, filter))
 			if (found.push(attendance) > limit) break;
 		const page = found.slice(0, limit);
 		const lookups = await this.#context.results.lookUp(reader, page, SUMMARY);
-		return { entries: await entriesOf(page, lookups), hasMore: found.length > limit };
+		return { entries: await entriesOf(kind, page, lookups), hasMore: found.length > limit };
 	}
 
 	/**
@@ -180,7 +215,7 @@ export class PersonProgress {
 				({ subject }, index) => lookups[index]?.hasSamples || isListed(subject.outline.from, count + index),
 			);
 			const needed = <Item>(items: readonly Item[]): Item[] => items.filter((_, index) => isNeeded[index]);
-			entries.push(...(await entriesOf(needed(attendances), needed(lookups))));
+			entries.push(...(await entriesOf(batch.kind, needed(attendances), needed(lookups))));
 			count += attendances.length;
 			if (next === undefined) return { entries, hasMore: false };
 			if (isBeforeBreak(next.subject.outline.from, entries)) return { entries, hasMore: true };
@@ -194,23 +229,27 @@ export class PersonProgress {
 	/** Looks up the next sessions of several people together. */
 	async #nextBatches(reader: Reader, people: readonly Unread[]): Promise<Batch[]> {
 		const batches: Omit<Batch, "lookups">[] = [];
-		for (const { next, rest } of people) {
+		for (const { kind, next, rest } of people) {
 			const taken = next === undefined ? [] : [next];
 			while (taken.length <= BATCH) {
 				const { done, value } = await rest.next();
 				if (done) break;
 				taken.push(value);
 			}
-			batches.push({ attendances: taken.slice(0, BATCH), next: taken[BATCH], rest });
+			batches.push({ kind, attendances: taken.slice(0, BATCH), next: taken[BATCH], rest });
 		}
 		const all = batches.flatMap(({ attendances }) => attendances);
 		const lookups = await this.#context.results.lookUp(reader, all, SUMMARY);
 		return batches.map((batch) => ({ ...batch, lookups: lookups.splice(0, batch.attendances.length) }));
 	}
 
-	#attended({ who }: Reader, personId: string, filter: SessionFilter): AsyncGenerator<Attendance, void> {
-		const isWanted = filter.isUnpacedPractice ? isRestingReading : isPacedSession;
-		return only(isWanted, this.#context.access.attendedBy(who, personId, filter));
+	#attended(
+		{ who }: Reader,
+		personId: string,
+		kind: Kind,
+		filter: SessionFilter,
+	): AsyncGenerator<Attendance, void> {
+		return only(KINDS[kind].has, this.#context.access.attendedBy(who, personId, filter));
 	}
 }
 
@@ -222,6 +261,7 @@ async function* only(
 }
 
 async function entriesOf(
+	kind: Kind,
 	attendances: readonly Attendance[],
 	lookups: readonly Lookup[],
 ): Promise<ProgressEntry[]> {
@@ -233,7 +273,7 @@ async function entriesOf(
 			from,
 			is_practice,
 			person_name: results.name,
-			...(results.resting ?? { results: results.paced!, pacing: results.pacing! }),
+			...KINDS[kind].partOf(results),
 			...(results.feeling && { feeling: results.feeling }),
 		};
 	});

@@ -1,4 +1,12 @@
-import { byWeek, kindsOf, likeSessions, MIN_TREND_WEEKS, roundTo, WEEK_MS } from "@sensocto/protocol";
+import {
+	byWeek,
+	kindsOf,
+	likeSessions,
+	MIN_TREND_WEEKS,
+	roundSignificant,
+	roundTo,
+	WEEK_MS,
+} from "@sensocto/protocol";
 import type { PacedResults, ProgressEntry, Trend, Trends } from "@sensocto/protocol/schemas";
 import { mean, SESSION_MEASURES, studentQuantile } from "@sensocto/signals";
 
@@ -18,8 +26,34 @@ const SMALLEST_CHANGE: Record<keyof PacedResults, (lower: number) => number> = {
 	heart_rate: () => SESSION_MEASURES.heart_rate.error,
 	breathing_rate: () => SESSION_MEASURES.breathing_rate.error,
 };
+/** A feedback's level has no known scale, so its change must exceed the scatter of 95 % of the sessions by this factor. */
+const SMALLEST_LEVEL_CHANGE = 1.3;
 /** Maximum number of kinds of session that get trends. */
 const MAX_KINDS = 12;
+
+/** How the values of a measure are compared. */
+interface Measure {
+	readonly key: keyof Trends["measures"];
+	readonly scaled: (value: number) => number;
+	/** Reverses `scaled`, and rounds. */
+	readonly unscaled: (scaled: number) => number;
+	/** Returns the smallest change that matters, given the lower mean and the distance within which 95 % of the sessions scatter. */
+	readonly smallestChange: (lower: number, scatter: number) => number;
+}
+
+function bodyMeasure(key: keyof PacedResults): Measure {
+	const { scale } = SESSION_MEASURES[key];
+	const unscaled = (value: number): number => roundTo(scale.from(value), 1);
+	return { key, scaled: scale.to, unscaled, smallestChange: SMALLEST_CHANGE[key] };
+}
+
+/** The time on target has no trend, because each session has its own target. */
+const LEVEL: Measure = {
+	key: "feedback_mean",
+	scaled: (value) => value,
+	unscaled: roundSignificant,
+	smallestChange: (_, scatter) => SMALLEST_LEVEL_CHANGE * scatter,
+};
 
 /** One week's mean on the measure's scale, and the mean time of its sessions in ms. */
 interface WeeklyMean {
@@ -53,30 +87,36 @@ export function trendsOf(entries: readonly ProgressEntry[]): Trends[] {
 		.map(({ id, pacing }) => {
 			const alike = likeSessions(course, pacing);
 			const weeks = byWeek(alike);
-			const { duration_s, is_resting, pacer_rate, source } = pacing;
+			const { duration_s, feedback, is_resting, pacer_rate, source } = pacing;
 			return {
 				session_id: id,
-				conditions: { ...(is_resting && { is_resting }), pacer_rate, source, duration_s },
+				conditions: {
+					...(is_resting && { is_resting }),
+					...(feedback && { feedback }),
+					pacer_rate,
+					source,
+					duration_s,
+				},
 				from: alike[0]!.from,
 				to: alike.at(-1)!.from,
 				measures: {
-					coherence: trendOf(weeks, "coherence"),
-					heart_swing: trendOf(weeks, "heart_swing"),
-					heart_rate: trendOf(weeks, "heart_rate"),
-					rmssd: trendOf(weeks, "rmssd"),
-					breathing_rate: trendOf(weeks, "breathing_rate"),
+					coherence: trendOf(weeks, bodyMeasure("coherence")),
+					heart_swing: trendOf(weeks, bodyMeasure("heart_swing")),
+					heart_rate: trendOf(weeks, bodyMeasure("heart_rate")),
+					rmssd: trendOf(weeks, bodyMeasure("rmssd")),
+					breathing_rate: trendOf(weeks, bodyMeasure("breathing_rate")),
+					...(feedback && { feedback_mean: trendOf(weeks, LEVEL) }),
 				},
 			};
 		});
 }
 
 /** Compares the first sessions with the latest ones, which also finds a gain that came early and stayed. */
-function trendOf(weeks: readonly (readonly ProgressEntry[])[], key: keyof PacedResults): Trend {
-	const { scale } = SESSION_MEASURES[key];
-	const scaled = ({ results }: ProgressEntry): number => scale.to(results[key].value!);
-	const unscaled = (value: number): number => roundTo(scale.from(value), 1);
+function trendOf(weeks: readonly (readonly ProgressEntry[])[], measure: Measure): Trend {
+	const { key, smallestChange, unscaled } = measure;
+	const scaled = ({ results }: ProgressEntry): number => measure.scaled(results[key]!.value!);
 	const measured = weeks
-		.map((week) => week.filter(({ results }) => results[key].value !== null))
+		.map((week) => week.filter(({ results }) => typeof results[key]?.value === "number"))
 		.filter((week) => week.length > 0);
 	const means = measured.map((week) => ({
 		at: mean(week.map(({ from }) => Date.parse(from))),
@@ -91,23 +131,28 @@ function trendOf(weeks: readonly (readonly ProgressEntry[])[], key: keyof PacedR
 	const last = values.slice(-Math.min(SESSIONS.recent, half));
 	const start = unscaled(mean(first));
 	const recent = unscaled(mean(last));
-	const isLarge = Math.abs(recent - start) >= SMALLEST_CHANGE[key](Math.min(start, recent));
+	// The scatter comes from successive sessions, so a real change hardly adds to it.
+	const variance = mean(values.slice(1).map((value, index) => (value - values[index]!) ** 2)) / 2;
+	const smallest = smallestChange(
+		Math.min(start, recent),
+		studentQuantile(values.length - 1) * Math.sqrt(variance),
+	);
+	const isLarge = recent !== start && Math.abs(recent - start) >= smallest;
 	const isSteady = directionOf(means) === Math.sign(recent - start);
-	const isClear = isLarge && (isSteady || isReliableChange(first, last, values));
+	const isClear = isLarge && (isSteady || isReliableChange(first, last, variance, values.length));
 	const change = recent > start ? "higher" : "lower";
 	return { verdict: isClear ? change : "no_clear_change", weeks: means.length, start, recent, weekly_means };
 }
 
-/** Whether two means differ by more than the scatter explains. That comes from successive sessions, so a real change hardly adds to it. */
+/** Whether two means differ by more than the scatter explains. */
 function isReliableChange(
 	first: readonly number[],
 	last: readonly number[],
-	all: readonly number[],
+	variance: number,
+	sessions: number,
 ): boolean {
-	const variance = mean(all.slice(1).map((value, index) => (value - all[index]!) ** 2)) / 2;
 	const standardError = Math.sqrt(variance / first.length + variance / last.length);
-	const limit =
-		RELIABLE.errors + RELIABLE.growth * Math.log(Math.max(1, all.length / RELIABLE.afterSessions));
+	const limit = RELIABLE.errors + RELIABLE.growth * Math.log(Math.max(1, sessions / RELIABLE.afterSessions));
 	return Math.abs(mean(last) - mean(first)) > limit * standardError;
 }
 

@@ -1,13 +1,16 @@
+import { usesPhones } from "@sensocto/protocol";
 import type { ClusterPart } from "../../../infrastructure/cluster/part.ts";
 import type { DatabasePart } from "../../../infrastructure/database/part.ts";
 import { type Base, worker } from "../../../part.ts";
 import type { Identity } from "../../../policy/identity.ts";
+import { isHostRole } from "../../../policy/rooms.ts";
 import type { RoomsPart } from "../../rooms/part.ts";
 import type { Room } from "../../rooms/room.ts";
 import type { SensorIndexPart } from "../../sensor-index/part.ts";
 import type { SensorsPart } from "../../sensors/part.ts";
 import type { RecordingsPart } from "../part.ts";
 import { Attendees } from "./attendees.ts";
+import { feedbackChecker } from "./check-feedbacks.ts";
 import { Participants, type ParticipantsContext } from "./participants.ts";
 import { RunningSessions } from "./running-sessions.ts";
 import { SessionEffects } from "./session-effects.ts";
@@ -49,9 +52,22 @@ export function sessionsPart({ clock, log, parts, retries }: Base, dependencies:
 		retries,
 		wearers: recordings.wearers,
 	});
+	const hostTypesIn = ({ members, sensors }: Room): string[] =>
+		[...sensors.keys()].flatMap((id) => {
+			const { owner } = ownership.resource(id);
+			if (owner !== null && !isHostRole(members.get(owner))) return [];
+			return signalsOf(id)?.map(({ attribute_type }) => attribute_type) ?? [];
+		});
 	return parts.make(
 		{ workers: [worker("RunningSessions", () => running)] },
-		{ attendees, participants, running, sessions },
+		{
+			attendees,
+			checkFeedbacks: feedbackChecker(database.gate),
+			participants,
+			running,
+			sessions,
+			usesPhones: (room: Room): boolean => usesPhones(running.planOf(room.id), hostTypesIn(room)),
+		},
 	);
 }
 

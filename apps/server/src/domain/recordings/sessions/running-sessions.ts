@@ -51,6 +51,11 @@ export class RunningSessions implements Worker {
 		return row && this.#phases.has(roomId) ? timelineOf(row, Number.POSITIVE_INFINITY).end : null;
 	}
 
+	/** Returns the plan of a room's running session. */
+	planOf(roomId: string): SessionRow["phases"] | undefined {
+		return this.#phases.has(roomId) ? this.#rows.get(roomId)?.phases : undefined;
+	}
+
 	/** Returns a room's running session as one person sees it, or null. The caller must be allowed to see the room. */
 	view(room: Room, who: Identity, personId: string): RunningSession | null {
 		const row = this.#rows.get(room.id);
@@ -60,8 +65,9 @@ export class RunningSessions implements Worker {
 		const pauses = Object.entries(row.pauses)
 			.filter(([id]) => id === personId || (isHost && room.members.has(id)))
 			.map(([user_id, name]) => ({ user_id, name }));
+		const target = row.targets[personId];
 		const wearers = this.#context.wearers.of(who, row.id, [...row.sensors, ...room.sharing.keys()]);
-		return { ...progress, pauses, ...(wearers.length > 0 && { wearers }) };
+		return { ...progress, pauses, ...(wearers.length > 0 && { wearers }), ...(target && { target }) };
 	}
 
 	#check(scope: Scope): void {

@@ -73,6 +73,8 @@ export interface SessionFilter {
 	readonly minPacerRates?: number;
 	/** Only practice whose plan has no paced phase. */
 	readonly isUnpacedPractice?: boolean;
+	/** Only sessions whose plan has a feedback. */
+	readonly hasFeedback?: boolean;
 	/** The number of sessions that the caller will probably read. */
 	readonly expected?: number;
 }
@@ -140,13 +142,14 @@ export class Sessions {
 	async *attendedBy(
 		who: Identity,
 		{ personId, sensorId }: Attendee,
-		{ before, expected, isUnpacedPractice, minPacerRates }: SessionFilter = {},
+		{ before, expected, hasFeedback, isUnpacedPractice, minPacerRates }: SessionFilter = {},
 	): AsyncGenerator<GuidedSession> {
 		const { attended, practiceRooms, worn } = this.#tracesOf([{ personId, sensorId }]);
 		const conditions = [attended];
 		if (before !== undefined) conditions.push(sql`from_at < ${before}`);
 		if (isUnpacedPractice)
 			conditions.push(sql`room_id = any(${practiceRooms}::uuid[]) and not phases @> '[{"paced": true}]'`);
+		if (hasFeedback) conditions.push(sql`phases @> '[{"feedback": {}}]'`);
 		if (minPacerRates !== undefined)
 			conditions.push(
 				sql`jsonb_array_length(jsonb_path_query_array(phases, '$[*].pacer_rate')) >= ${minPacerRates}`,
@@ -283,6 +286,21 @@ export class Sessions {
 				phases: phases.with(current, { ...phases[current]!, paused }),
 				clearsPauseRequests: !isPaused,
 			};
+		});
+	}
+
+	/**
+	 * Sets the target of a member's feedback in the running phase. Their browser applies it, and stores it with their results.
+	 * @throws SensoctoError `session_not_found`, `phase_ended`, `not_in_room`, `invalid_request`
+	 */
+	moveTarget(room: Room, id: string, personId: string, phase: number, value: number): Promise<void> {
+		return this.#changePhases(room.id, id, ({ targets }, { phases: started }) => {
+			if (phase !== started.length - 1) throw new SensoctoError("phase_ended");
+			if (!room.members.has(personId)) throw new SensoctoError("not_in_room", { id: personId });
+			if (started[phase]!.feedback === undefined)
+				throw new SensoctoError("invalid_request", { received: phrase`the phase has no feedback` });
+			const number = (targets[personId]?.number ?? 0) + 1;
+			return { targets: { ...targets, [personId]: { phase, value, number } } };
 		});
 	}
 

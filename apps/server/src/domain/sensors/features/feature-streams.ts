@@ -1,4 +1,11 @@
-import { type AttributeType, NUMERIC, OTHER_NUMBER, type Range, rangeIn } from "@sensocto/protocol";
+import {
+	type AttributeType,
+	isFeedbackSignal,
+	NUMERIC,
+	OTHER_NUMBER,
+	type Range,
+	rangeIn,
+} from "@sensocto/protocol";
 import type { NoveltyStream } from "../../../bio/novelty/novelty-stream.ts";
 import type { Attribute } from "../../samples/attribute.ts";
 
@@ -23,9 +30,10 @@ export function isWatched(type: AttributeType): boolean {
 	return type.shape !== "structured" && type.delivery !== "event" && !UNWATCHED.has(type.type);
 }
 
-/** Whether a device derives this attribute to rate its own signal. Its jumps are not unusual measurements. */
-export function isSourceState({ meta, type }: Attribute): boolean {
-	return type.type === "signal_quality" && meta.provenance === "derived" && meta.derivedFrom === null;
+/** Whether a device derives this attribute to rate its own signal, or for a feedback. Its jumps are not unusual measurements. */
+export function isSourceState({ id, meta, type }: Attribute): boolean {
+	const isState = type.type === "signal_quality" || isFeedbackSignal(id);
+	return isState && meta.provenance === "derived" && meta.derivedFrom === null;
 }
 
 /** How a sample is reduced to one number: the value itself, a vector's magnitude, or its first component. */

@@ -1,7 +1,13 @@
 import type { AttributeDescription } from "@sensocto/client";
+import { FEEDBACK_SIGNALS, FEEDBACK_STEP_MS } from "@sensocto/protocol";
 
 const QUALITY = { attribute_type: "signal_quality", sampling_rate: 1, provenance: "derived" } as const;
 const STATE = { attribute_type: "structured", sampling_rate: 1, provenance: "derived" } as const;
+const FEEDBACK = {
+	attribute_type: "numeric",
+	sampling_rate: 1_000 / FEEDBACK_STEP_MS,
+	provenance: "derived",
+} as const;
 
 /** Attribute metadata that this client declares to the server. A source can declare another sampling rate. */
 export const DESCRIPTIONS = {
@@ -36,6 +42,12 @@ export const DESCRIPTIONS = {
 	breath_state: { ...STATE, display_name: "Breathing signal state" },
 	fingertip_state: { ...STATE, display_name: "Fingertip signal state" },
 	strap_state: { ...STATE, display_name: "Chest strap signal state" },
+	[FEEDBACK_SIGNALS.level]: { ...FEEDBACK, display_name: "Feedback level" },
+	[FEEDBACK_SIGNALS.target]: { ...FEEDBACK, display_name: "Feedback target" },
+	[FEEDBACK_SIGNALS.onTarget]: { ...FEEDBACK, display_name: "Time on target", unit: "%" },
+	[FEEDBACK_SIGNALS.baseline]: { ...FEEDBACK, sampling_rate: 1, display_name: "Feedback baseline" },
+	[FEEDBACK_SIGNALS.state]: { ...STATE, display_name: "Feedback state" },
+	[FEEDBACK_SIGNALS.channel]: { ...STATE, display_name: "Feedback channel" },
 	geolocation: { attribute_type: "geolocation", sampling_rate: 1 },
 	microphone: { attribute_type: "microphone", sampling_rate: 5 },
 	battery: { attribute_type: "battery", sampling_rate: 1 / 60 },
