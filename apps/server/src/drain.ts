@@ -2,7 +2,7 @@ import type { Config } from "./config.ts";
 import type { ClusterPart } from "./infrastructure/cluster/part.ts";
 import type { Base } from "./part.ts";
 import type { HistoryPart } from "./storage/history/part.ts";
-import type { FinishLimits } from "./web/http/open-requests.ts";
+import { FIRST_REQUEST_MS, type FinishLimits } from "./web/http/open-requests.ts";
 import type { HttpPart } from "./web/http/part.ts";
 import type { SocketsPart } from "./web/socket/part.ts";
 
@@ -14,11 +14,11 @@ const LINGER_MS = 1_500;
 const STEP_MS = 4_000;
 /** A reload's wait for requests while the server still accepts new ones. Busy clients give up keep-alive meanwhile. */
 const LONG_REQUESTS: FinishLimits = { minMs: 1_000, maxMs: 20_000 };
-/** Its wait after the last connection was accepted, which may need a TLS handshake before it sends its request. */
-const LAST_REQUESTS: FinishLimits = { minMs: 200, maxMs: 1_000 };
+/** Its wait for the requests that have started since. It is short, because new connections wait meanwhile. */
+const LAST_REQUESTS: FinishLimits = { minMs: 0, maxMs: 3_000 };
 
 /** Upper bound for the time that {@link finishRequests} adds to a drain, in ms. */
-export const FINISH_LIMIT_MS = LONG_REQUESTS.maxMs + LAST_REQUESTS.maxMs;
+export const FINISH_LIMIT_MS = LONG_REQUESTS.maxMs + FIRST_REQUEST_MS + LAST_REQUESTS.maxMs;
 
 interface Dependencies {
 	readonly cluster: ClusterPart;
@@ -68,8 +68,10 @@ export async function finishRequests(
 ): Promise<void> {
 	let unfinished = await requests.finish(LONG_REQUESTS);
 	// The other workers take a worker's new connections. A node with a port of its own serves until it has drained.
-	if (config.worker.count > 1) listeners.close();
+	if (config.worker.count > 1) listeners.stopAccepting();
 	if (config.settings.NATS_URL.length > 0) await drainNode();
+	listeners.stopAccepting();
+	await requests.awaitFirstRequests();
 	listeners.close();
 	unfinished += await requests.finish(LAST_REQUESTS);
 	if (unfinished > 0) log.warn({ requests: unfinished }, "the reload stopped waiting for slow requests");

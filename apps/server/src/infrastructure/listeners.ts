@@ -1,6 +1,6 @@
 import cluster from "node:cluster";
 import { once } from "node:events";
-import type { AddressInfo, Server } from "node:net";
+import { type AddressInfo, Server } from "node:net";
 
 /** Node's handle of a TCP socket. Unlike a `Server`, it can be sent to a process that does not accept connections yet. */
 export interface SocketHandle {
@@ -66,7 +66,13 @@ export class Listeners {
 		}
 	}
 
-	/** Closes this process's copy of each socket. Established connections stay open. */
+	/** Stops accepting connections. The established ones stay open. */
+	stopAccepting(): void {
+		// An HTTP server's own method also closes the connections whose first request has not arrived yet.
+		for (const { server } of this.#servers.values()) Server.prototype.close.call(server);
+	}
+
+	/** Closes this process's copy of each socket, and the idle HTTP connections. */
 	close(): void {
 		for (const { handle } of this.#inherited.values()) handle?.close();
 		this.#inherited.clear();

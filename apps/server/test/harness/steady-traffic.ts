@@ -11,6 +11,8 @@ import { BATCH_SAMPLES } from "./sample-plan.ts";
 import { differences } from "./stored-samples.ts";
 
 const INTERVAL_MS = 100;
+/** Time between a slow client's connection and its request, in ms. */
+const SLOW_START_MS = 500;
 
 /** The ports of a server's further listeners. */
 export interface Ports {
@@ -52,11 +54,14 @@ export async function problemsDuring(
 	await writer.open();
 	const writing = setInterval(() => writer.write(), INTERVAL_MS);
 	const url = (origin: string, sensor: string) => `${origin}/api/sensors/${sensor}/data?token=${ports.token}`;
+	const secure = `https://127.0.0.1:${ports.https}`;
 	const keepAlive = new http.Agent({ keepAlive: true });
 	const clients = [
 		repeat("http", (sensor, value) => post(url(server.url, sensor), false, value)),
 		repeat("keep-alive", (sensor, value) => post(url(server.url, sensor), keepAlive, value)),
-		repeat("https", (sensor, value) => post(url(`https://127.0.0.1:${ports.https}`, sensor), false, value)),
+		repeat("https", (sensor, value) => post(url(secure, sensor), false, value)),
+		repeat("slow-http", (sensor, value) => post(url(server.url, sensor), false, value, SLOW_START_MS)),
+		repeat("slow-https", (sensor, value) => post(url(secure, sensor), false, value, SLOW_START_MS)),
 		repeat("mqtt", (sensor, value) => publish(ports.mqtt, sensor, value)),
 	];
 	/** Waits until every client has had a further success. */
@@ -90,12 +95,11 @@ export async function problemsDuring(
 	return [...new Set(problems), ...writer.problems, ...(await differences(server, writer))];
 }
 
-async function post(url: string, agent: http.Agent | false, level: number): Promise<true> {
+async function post(url: string, agent: http.Agent | false, level: number, delayMs = 0): Promise<true> {
 	const options = { method: "POST", agent, rejectUnauthorized: false };
 	const request = (url.startsWith("https") ? https : http).request(url, options);
-	const [response] = (await once(request.end(JSON.stringify({ level })), "response")) as [
-		http.IncomingMessage,
-	];
+	setTimeout(() => request.end(JSON.stringify({ level })), delayMs);
+	const [response] = (await once(request, "response")) as [http.IncomingMessage];
 	const body = (await response.toArray()).join("");
 	if (response.statusCode! >= 300) throw new Error(`status ${response.statusCode} ${body}`);
 	return true;

@@ -102,6 +102,7 @@ export class HttpServer implements Worker {
 		await this.#serveUi(app);
 		// Not a hook, which would also see the requests that other nodes and the HTTPS server pass on.
 		app.server.prependListener("request", (request) => this.#context.exposure.observe(request));
+		app.server.on("connection", (socket) => this.#options.requests.expect(socket));
 		app.server.maxConnections = this.#options.maxConnections;
 		this.#app = app;
 		await app.ready();

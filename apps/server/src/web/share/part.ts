@@ -29,6 +29,7 @@ export function sharePart(
 			given,
 			hosts: () => hostsOf(host),
 			http: http.ref,
+			requests: http.requests,
 		});
 	const publicOrigin = publicAddress(settings.PUBLIC_URL);
 	/** Returns the URLs at which other devices reach the platform, or null if it is not shared. */

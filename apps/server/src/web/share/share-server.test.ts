@@ -11,6 +11,7 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { Listeners } from "../../infrastructure/listeners.ts";
 import { worker } from "../../part.ts";
 import type { HttpServer } from "../http/http-server.ts";
+import { OpenRequests } from "../http/open-requests.ts";
 import { loadOrCreateCertificate } from "./certificates/stored-certificate.ts";
 import { ShareServer, type ShareServerContext } from "./share-server.ts";
 
@@ -39,6 +40,7 @@ async function launch(addresses: string[], given?: ShareServerContext["given"]) 
 		log: pino({ level: "silent" }),
 		hosts: () => ({ addresses, names: ["studio.local"] }),
 		http: new Ref<HttpServer>("the web server"),
+		requests: new OpenRequests(clock),
 	};
 	const create = () => new ShareServer(context);
 	root = new Supervisor("root", { strategy: "one_for_one", clock }, [worker("ShareServer", create, ref)]);

@@ -1,5 +1,6 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { createServer, type Server } from "node:https";
+import type { Socket } from "node:net";
 import { HOUR_MS } from "@sensocto/protocol";
 import type { Clock, Ref, Scope, Worker } from "@sensocto/supervision";
 import type { Logger } from "pino";
@@ -11,6 +12,7 @@ import {
 import type { Listeners } from "../../infrastructure/listeners.ts";
 import { pinOwnImports } from "../../infrastructure/own-code.ts";
 import type { HttpServer } from "../http/http-server.ts";
+import type { OpenRequests } from "../http/open-requests.ts";
 import { HttpsListener } from "./https-listener.ts";
 import type { Hosts } from "./share-urls.ts";
 
@@ -28,6 +30,7 @@ export interface ShareServerContext {
 	/** Returns this machine's current addresses and names. */
 	readonly hosts: () => Hosts;
 	readonly http: Ref<HttpServer>;
+	readonly requests: OpenRequests;
 }
 
 /** The TLS certificate and key. `root` is the root certificate that phones may install, if there is one. */
@@ -75,7 +78,7 @@ export class ShareServer implements Worker {
 	}
 
 	async start(scope: Scope): Promise<void> {
-		const { clock, given, host, http, listeners, log, maxConnections, port } = this.#context;
+		const { clock, given, host, http, listeners, log, maxConnections, port, requests } = this.#context;
 		this.#address = this.#context.hosts().addresses[0];
 		this.#credentials = await this.#certificate();
 		const server = createServer(this.#credentials);
@@ -85,6 +88,7 @@ export class ShareServer implements Worker {
 			http.get().answer(request, response),
 		);
 		const { net } = this.#listener;
+		scope.listen(net, "connection", (socket: Socket) => requests.expect(socket));
 		this.#port = await listeners.listen("HTTPS", net, { host, port });
 		scope.listen(net, "error", (error: Error) => scope.fail(error));
 		if (given === undefined) {
