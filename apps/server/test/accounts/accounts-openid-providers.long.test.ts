@@ -1,11 +1,11 @@
-import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { BrowserSession, deviceToken, lastPart, mailedLink, register } from "../harness/browser-session.ts";
 import { queryDatabase } from "../harness/query-database.ts";
 import { type ProviderUser, RealOpenIdProvider } from "../harness/real-openid-provider.ts";
 import { enableTotp, totpCode } from "../harness/totp-code.ts";
 import { TestServer } from "../launch-server.ts";
 
-const provider = new RealOpenIdProvider();
+let provider = new RealOpenIdProvider();
 let server: TestServer;
 let settings: Record<string, string>;
 
@@ -255,3 +255,62 @@ describe("with SIGNUP=invite, no email and a client that is registered for clien
 		expect(await signIn({ sub: "new", email: "new@clinic.example" })).toBe("signup_disabled");
 	});
 });
+
+it("keeps the links of each issuer apart, including those that were stored without one", async () => {
+	const [first, second] = [provider, new RealOpenIdProvider()];
+	const secondSettings = await second.start();
+	onTestFinished(async () => {
+		provider = first;
+		await second.stop();
+	});
+	const restartWith = async (next: RealOpenIdProvider, own = {}) => {
+		await server.process.stop();
+		provider = next;
+		next.register(server.url, ["client_secret_basic"]);
+		server = await TestServer.launch({ ...settings, ...own, DATA_DIR: server.dataDir });
+		next.register(server.url, ["client_secret_basic"]);
+	};
+	/** Stores a link as a server that does not know the column does. */
+	const accountWithOldLink = async () => {
+		const created = await account();
+		await queryDatabase(
+			server.dataDir,
+			`insert into accounts (id, account_id, provider_id, user_id)
+			select gen_random_uuid(), '${created.sub}', 'google', id from users where email = '${created.email}'`,
+		);
+		return created;
+	};
+	await restartWith(first);
+	const [dormant, active] = [await accountWithOldLink(), await accountWithOldLink()];
+	expect(await signIn({ sub: active.sub })).toBe(active.email);
+	await restartWith(first, { OIDC_ISSUER: `${first.issuer}/` });
+	const recent = await account();
+	await link(recent.browser, { sub: recent.sub });
+	// A server of the previous release finds a link by its subject alone.
+	const stored = `select issuer from accounts where provider_id = 'google' and account_id = '${recent.sub}'`;
+	expect(await queryDatabase(server.dataDir, stored)).toEqual([{ issuer: first.issuer }]);
+
+	await restartWith(second, secondSettings);
+	for (const { sub } of [dormant, active, recent]) {
+		const email = `other-${sub}@example.org`;
+		expect(await signIn({ sub })).toBe("email_not_found");
+		expect(await signIn({ sub, email, ...GOOGLE })).toBe(email);
+		expect(await signIn({ sub })).toBe(email);
+	}
+	const browser = new BrowserSession(server);
+	const { sub, email } = dormant;
+	await browser.post("/api/auth/sign-in/email", { email, password: "good password" });
+	expect(await linked(browser)).toEqual([]);
+	await link(browser, { sub: `second-${sub}` });
+	expect(await linked(browser)).toEqual(["google"]);
+	expect(await signIn({ sub: `second-${sub}` })).toBe(email);
+	const leaver = new BrowserSession(server);
+	await signIn({ sub: recent.sub }, leaver);
+	const [unlinked] = await queryDatabase(server.dataDir, `select id from accounts where account_id like '% ${recent.sub}'`);
+	await leaver.send("DELETE", "/api/me/providers/google");
+	const journaled = `select is_deleted from restore_journal where subject_id = '${unlinked!.id}'`;
+	expect(await queryDatabase(server.dataDir, journaled)).toEqual([{ is_deleted: true }]);
+
+	await restartWith(first);
+	for (const each of [dormant, active, recent]) expect(await signIn({ sub: each.sub })).toBe(each.email);
+}, 240_000);

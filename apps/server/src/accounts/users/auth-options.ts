@@ -10,6 +10,7 @@ import type { Mail } from "../../infrastructure/mail/mailbox.ts";
 import { COOKIE_S } from "../cookies.ts";
 import { ACCOUNT_MAILS } from "./account-mails.ts";
 import { confirmAddress, isRegistrant, REGISTRATION_COOKIE, registrationMark } from "./address-proof.ts";
+import { recordIssuer } from "./openid-links.ts";
 import { type OpenIdProvider, PROVIDER_ID } from "./openid-provider.ts";
 import { openIdSignIn } from "./openid-sign-in.ts";
 import type { PasswordHashing } from "./password-hashing.ts";
@@ -137,7 +138,8 @@ export function authOptions(context: AuthContext, db: Kysely<Schema>): BetterAut
 			account: {
 				create: {
 					after: async ({ providerId, userId }, call) => {
-						if (providerId !== PROVIDER_ID) return;
+						if (providerId !== PROVIDER_ID || provider === undefined) return;
+						await recordIssuer(db, provider.issuer, userId);
 						const user = await call?.context.internalAdapter.findUserById(userId);
 						if (user) context.onLink(user);
 					},

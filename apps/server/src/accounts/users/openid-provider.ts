@@ -95,6 +95,8 @@ export class OpenIdError extends Error {
 export class OpenIdProvider implements Worker {
 	readonly options: OpenIdOptions;
 	readonly name: string;
+	/** The issuer's URL without a trailing slash, which operators write either way. */
+	readonly issuer: string;
 	readonly refresh: Job;
 	/** Undefined until discovery has succeeded. Replaced only when a URL changes. */
 	endpoints: Endpoints | undefined;
@@ -106,6 +108,7 @@ export class OpenIdProvider implements Worker {
 		this.options = options;
 		this.name =
 			options.name ?? (options.issuer === GOOGLE_ISSUER ? "Google" : new URL(options.issuer).hostname);
+		this.issuer = options.issuer.replace(/\/$/, "");
 		this.#issuer = options.issuer;
 		this.refresh = new Job({ name: "Refresh the OpenID provider's keys", everyMs: REFRESH_MS, ...options });
 		const known = { ...(options.issuer === GOOGLE_ISSUER && GOOGLE_ENDPOINTS), ...options.overrides };
@@ -244,7 +247,7 @@ export class OpenIdProvider implements Worker {
 	}
 
 	async #discover(): Promise<void> {
-		const base = this.options.issuer.replace(/\/$/, "");
+		const base = this.issuer;
 		const { issuer, ...discovered } = metadataSchema.parse(
 			await getJson(`${base}/.well-known/openid-configuration`),
 		);

@@ -4,6 +4,7 @@ import { genericOAuth } from "better-auth/plugins";
 import type { Kysely } from "kysely";
 import type { Schema } from "../../infrastructure/database/schema.ts";
 import { confirmAddress } from "./address-proof.ts";
+import { accountIdOf } from "./openid-links.ts";
 import {
 	type AuthorizationCode,
 	OpenIdError,
@@ -35,8 +36,9 @@ export function openIdSignIn(
 				getUserInfo: async ({ raw }) => {
 					const state = await getOAuthState();
 					try {
-						const user = await provider.identify(await provider.exchange(raw?.code as AuthorizationCode));
-						if (user === null) return null;
+						const found = await provider.identify(await provider.exchange(raw?.code as AuthorizationCode));
+						if (found === null) return null;
+						const user = { ...found, id: await accountIdOf(db, provider.issuer, found.id) };
 						// A signed-in user has proven control of both accounts. The library demands a verified address even so,
 						// but does not store it.
 						return state?.link ? { ...user, emailVerified: true } : await matchAccount(db, user);

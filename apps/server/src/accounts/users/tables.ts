@@ -60,6 +60,8 @@ export interface AccountsTable extends Stamped {
 	id: string;
 	account_id: string;
 	provider_id: string;
+	/** The OpenID provider of a link. Null for a password. */
+	issuer: string | null;
 	user_id: string;
 	access_token: string | null;
 	refresh_token: string | null;

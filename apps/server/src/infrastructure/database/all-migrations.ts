@@ -144,6 +144,7 @@ import { controlsMigration } from "./migrations/0920-controls.ts";
 import { sessionTargetsMigration } from "./migrations/0930-session-targets.ts";
 import { wearersMigration } from "./migrations/0940-wearers.ts";
 import { secondFactorJournalMigration } from "./migrations/0945-second-factor-journal.ts";
+import { linkIssuersMigration } from "./migrations/0970-link-issuers.ts";
 
 /** Migrations by name. */
 export type Migrations = Readonly<
@@ -303,4 +304,5 @@ export const MIGRATIONS: Migrations = {
 	"0930-session-targets": { ...sessionTargetsMigration, isCompatible: true },
 	"0940-wearers": { ...wearersMigration, isCompatible: true },
 	"0945-second-factor-journal": { ...secondFactorJournalMigration, isCompatible: true },
+	"0970-link-issuers": { ...linkIssuersMigration, isCompatible: true },
 };

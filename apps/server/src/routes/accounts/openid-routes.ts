@@ -2,6 +2,7 @@ import { phrase, SensoctoError } from "@sensocto/protocol";
 import { doneSchema } from "@sensocto/protocol/schemas";
 import { z } from "zod";
 import type { Me } from "../../accounts/me.ts";
+import { isLinkTo } from "../../accounts/users/openid-links.ts";
 import { PROVIDER_ID } from "../../accounts/users/openid-provider.ts";
 import type { DatabaseRef } from "../../infrastructure/database/database.ts";
 import type { TypedApp } from "../../infrastructure/typed-app.ts";
@@ -11,15 +12,19 @@ interface OpenIdRoutesContext {
 	readonly me: Me;
 	/** Whether a user without a password can sign in with an emailed link. */
 	readonly hasMail: boolean;
+	/** The issuer of the configured provider, if there is one. */
+	readonly issuer: string | undefined;
 }
 
 const tags = ["accounts"];
 
 /** Registers the routes that list and unlink the caller's OpenID provider. `POST /api/auth/link-social` links it. */
-export function openIdRoutes(app: TypedApp, { database, hasMail, me }: OpenIdRoutesContext): void {
+export function openIdRoutes(app: TypedApp, { database, hasMail, issuer, me }: OpenIdRoutesContext): void {
 	const methodsOf = async (userId: string): Promise<string[]> => {
 		const accounts = database.get().kysely.selectFrom("accounts").where("user_id", "=", userId);
-		return (await accounts.select("provider_id").distinct().execute()).map((row) => row.provider_id);
+		const rows = await accounts.select(["provider_id", "issuer"]).execute();
+		const current = rows.filter((row) => row.provider_id !== PROVIDER_ID || issuer === undefined || isLinkTo(issuer, row));
+		return [...new Set(current.map((row) => row.provider_id))];
 	};
 
 	app.get(

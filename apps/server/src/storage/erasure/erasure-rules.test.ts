@@ -11,7 +11,7 @@ import { applyErasureRules, ERASURE_RULES } from "./erasure-rules.ts";
 
 /** Columns that describe only the person or sensor with which their row is deleted. */
 const DELETED_WITH_ROW: Record<string, string> = {
-	accounts: "account_id provider_id access_token refresh_token id_token scope password",
+	accounts: "account_id provider_id issuer access_token refresh_token id_token scope password",
 	beat_corrections: "attribute_id",
 	announcements: "id entities source",
 	attached_recordings: "room_id source recording_id name author_id author_name",
