@@ -199,7 +199,7 @@ describe("data that a caller may not see", () => {
 	});
 });
 
-it("is counted in metrics only for operators and local requests", async () => {
+it("is counted in metrics only for operators, even on this machine", async () => {
 	const operator = /^\S+/.exec(await server.cli("token", "create", "prometheus"))![0];
 	const read = async (headers: Record<string, string>) => {
 		const response = await fetch(`${server.url}/metrics`, { headers });
@@ -208,7 +208,7 @@ it("is counted in metrics only for operators and local requests", async () => {
 	const elsewhere = { "x-forwarded-for": "198.51.100.9" };
 	const headerSets = [{}, elsewhere, { ...elsewhere, authorization: `Bearer ${await deviceToken(ann)}` }];
 	expect(await Promise.all(headerSets.map(read))).toEqual([
-		[200, true],
+		[401, false],
 		[401, false],
 		[401, false],
 	]);

@@ -4,11 +4,11 @@ import { type Answer, BrowserSession, register } from "./browser-session.ts";
 import { readMailbox } from "./mailbox.ts";
 import { outcome, RawSocket } from "./raw-socket.ts";
 
-/** Settings of a server on which every caller must authenticate and has an IP address of their own. */
-export const AUTH_REQUIRED = { AUTH_MODE: "required", TRUSTED_PROXIES: "127.0.0.1" };
+/** Settings of a server on which every caller must authenticate and has an IP address of their own. Tests can still read its metrics. */
+export const AUTH_REQUIRED = { AUTH_MODE: "required", TRUSTED_PROXIES: "127.0.0.1", METRICS_LOCAL: "true" };
 
 /** Like {@link AUTH_REQUIRED}, but a caller on this machine without a token is the local user. */
-export const DEFAULT_MODE = { ...AUTH_REQUIRED, AUTH_MODE: "" };
+export const DEFAULT_MODE = { ...AUTH_REQUIRED, AUTH_MODE: "", METRICS_LOCAL: "" };
 
 /** The header that makes a request foreign. */
 export const THROUGH_PROXY = { "x-forwarded-for": "198.51.100.9" };

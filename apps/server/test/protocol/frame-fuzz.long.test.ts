@@ -51,6 +51,7 @@ beforeAll(async () => {
 	hook = await FaultHook.create();
 	server = await TestServer.launch({
 		AUTH_MODE: "required",
+		METRICS_LOCAL: "true",
 		SENSOR_GRACE_MS: String(GRACE_MS),
 		...hook.env,
 	});

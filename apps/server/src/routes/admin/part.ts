@@ -29,7 +29,7 @@ export function adminRoutesPart({ breakers, clock, config, parts }: Base, server
 	const { load } = server.load;
 	const { authenticator, exposure } = accounts;
 	const trustsLoopback = (): boolean =>
-		config.settings.METRICS_LOCAL ?? (config.environment !== "production" && !exposure.isClosed);
+		config.settings.METRICS_LOCAL ?? (config.authMode === "open" && !exposure.isClosed);
 	const isOperator = async (request: FastifyRequest, proximity: Proximity): Promise<boolean> => {
 		const who = await authenticator.request(request.headers, proximity);
 		return may(who ?? ANONYMOUS, "see", { kind: "operations" });

@@ -29,7 +29,7 @@ export const httpSettings = {
 	METRICS_LOCAL: flag
 		.optional()
 		.describe(
-			"Whether `/metrics` accepts loopback requests without a token. Unsafe behind a reverse proxy on the same machine. Default: true, in production false.",
+			"Whether `/metrics` accepts loopback requests without a token. Unsafe behind a reverse proxy on the same machine. Default: true only in open mode.",
 		),
 	TRUSTED_PROXIES: list.describe(
 		"Comma-separated IP addresses or networks of proxies whose `X-Forwarded-For` and `X-Forwarded-Proto` headers are trusted.",
