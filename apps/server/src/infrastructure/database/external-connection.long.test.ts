@@ -1,5 +1,5 @@
-import { spawnSync } from "node:child_process";
-import { chmodSync, chownSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { execFileSync, spawnSync } from "node:child_process";
+import { chmodSync, chownSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -28,6 +28,17 @@ function makeCertificate(directory: string, name: string): string {
 	chmodSync(key, 0o600);
 	if (process.getuid?.() === 0) chownSync(key, NOBODY, NOBODY);
 	return certificate;
+}
+
+/** Returns a revocation list of a self-signed certificate, which is empty or lists that certificate. */
+function revocationList(certificate: string, isRevoked: boolean): string {
+	const [config, index] = [`${certificate}.cnf`, `${certificate}.index`];
+	writeFileSync(index, "");
+	writeFileSync(config, `[ca]\ndefault_ca=own\n[own]\ndatabase=${index}\ndefault_md=sha256\ndefault_crl_days=1\n`);
+	const signer = ["-config", config, "-cert", certificate, "-keyfile", certificate.replace(/crt$/, "key")];
+	const run = (...args: string[]) => execFileSync(openssl!, ["ca", ...signer, ...args], { stdio: "pipe" }).toString();
+	if (isRevoked) run("-revoke", certificate);
+	return run("-gencrl");
 }
 
 describe.skipIf(openssl === undefined)("connections to an external database by URL", () => {
@@ -109,14 +120,48 @@ describe.skipIf(openssl === undefined)("connections to an external database by U
 		["?sslmode=verify-full", expect.stringContaining("certificate")],
 		["?sslmode=verify-full&sslrootcert=/nowhere/root.crt", expect.stringContaining("/nowhere/root.crt")],
 		["?sslmode=strict", expect.stringContaining("expected disable, allow")],
+		["?sslmode=require&ssl_min_protocol_version=TLSv2", expect.stringContaining("expected TLSv1, ")],
+		["?sslmode=require&sslcrl=AUTHORITY", expect.stringContaining("need a verified certificate")],
+		["?sslrootcert=AUTHORITY&sslcrl=AUTHORITY", expect.stringContaining("no certificate revocation list")],
+		["?sslrootcert=AUTHORITY&sslcrl=/nowhere/root.crl", expect.stringContaining("/nowhere/root.crl")],
+		["?gssencmode=disable&sslcertmode=allow&sslsni=1&target_session_attrs=read-write", true],
+		["?gssencmode=require", expect.stringContaining("gssencmode=require is not supported")],
+		["?requirepeer=postgres", expect.stringContaining("requirepeer=postgres is not supported")],
+		["?sslcertmode=require", expect.stringContaining("sslcertmode=require is not supported")],
+		["?service=lab", expect.stringContaining("service is not supported")],
 	])("with a TLS server, %s: %s", async (parameters, expected) => {
-		const files = parameters.replace("AUTHORITY", authority).replace("STRANGER", stranger);
+		const files = parameters.replaceAll("AUTHORITY", authority).replace("STRANGER", stranger);
 		expect(await outcome(encrypted.url + files)).toEqual(expected);
 	});
 
 	it("verifies the host name for verify-full", async () => {
 		const url = `${named(encrypted.url)}?sslmode=verify-full&sslrootcert=${authority}`;
 		expect(await outcome(url)).toBe(true);
+	});
+
+	it.each(["sslcrl", "sslcrldir"])("rejects a certificate once %s revokes it, without a restart", async (name) => {
+		const lists = path.join(directory, name);
+		mkdirSync(lists);
+		const file = path.join(lists, "lists.pem");
+		writeFileSync(file, revocationList(authority, false));
+		execFileSync(openssl!, ["rehash", lists]);
+		const url = `${named(encrypted.url)}?sslmode=verify-full&sslrootcert=${authority}&${name}=${name === "sslcrl" ? file : lists}`;
+		expect(await outcome(url)).toBe(true);
+		const pool = createPool(await externalConnection(url), 1, () => {});
+		onTestFinished(() => pool.end());
+		writeFileSync(file, revocationList(stranger, false) + revocationList(authority, true));
+		await expect(pool.query("select")).rejects.toThrow("certificate revoked");
+	});
+
+	it("keeps to the TLS versions of the URL and the environment, and to requiressl", async () => {
+		const version = "select version from pg_stat_ssl where pid = pg_backend_pid()";
+		const url = `${encrypted.url}?sslmode=require&ssl_max_protocol_version=tlsv1.2`;
+		expect(await query(url, version)).toEqual([{ version: "TLSv1.2" }]);
+		vi.stubEnv("PGSSLMINPROTOCOLVERSION", "TLSv1.3");
+		onTestFinished(() => void vi.unstubAllEnvs());
+		expect(await outcome(url)).toMatch(/protocol/);
+		expect(await query(`${encrypted.url}?sslmode=require`, version)).toEqual([{ version: "TLSv1.3" }]);
+		expect(await outcome(`${plain.url}?requiressl=1`)).toMatch(/does not support SSL/);
 	});
 
 	it("authenticates with channel binding", async () => {
