@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { findProgram, freePort, launchProcess, waitUntil } from "@sensocto/testkit";
@@ -21,6 +21,8 @@ export interface ReverseProxy {
 	readonly url: string;
 	/** URL of the plain HTTP port. */
 	readonly plainUrl: string;
+	/** Returns everything that the proxy has logged. */
+	logs(): string;
 	stop(): Promise<void>;
 }
 
@@ -58,8 +60,8 @@ export async function launchProxy(
 	const site = { directory, pem, servers, http: await freePort(), https: await freePort() };
 	writeFileSync(pem, cert + key);
 	const url = `https://localhost:${site.https}`;
-	const stop = await run(program, directory, PROGRAMS[program].configure(site), url);
-	return { url, plainUrl: `http://localhost:${site.http}`, stop };
+	const running = await run(program, directory, PROGRAMS[program].configure(site), url);
+	return { url, plainUrl: `http://localhost:${site.http}`, ...running };
 }
 
 /** Starts nginx on loopback with only `proxy_pass`. It then replaces `Host`, and sends no forwarding headers. */
@@ -68,10 +70,10 @@ export async function launchBareNginx(serverPort: number): Promise<Omit<ReverseP
 	const address = `127.0.0.1:${await freePort()}`;
 	const site = `server { listen ${address}; access_log off; location / { proxy_pass http://127.0.0.1:${serverPort}; } }`;
 	const url = `http://${address}`;
-	return { url, stop: await run("nginx", directory, nginxWith(site, directory), url) };
+	return { url, ...(await run("nginx", directory, nginxWith(site, directory), url)) };
 }
 
-/** Starts a proxy and waits until it forwards requests. Returns a function that stops it and removes its directory. */
+/** Starts a proxy and waits until it forwards requests. Stopping it removes its directory. */
 async function run(program: ProxyProgram, directory: string, configuration: string, url: string) {
 	const executable = findProgram(program);
 	if (executable === undefined) throw new Error(`${program} is not installed`);
@@ -88,7 +90,8 @@ async function run(program: ProxyProgram, directory: string, configuration: stri
 		await stop();
 		throw new Error(`${program} does not forward requests:\n${proxy.output}`, { cause });
 	});
-	return stop;
+	const log = path.join(directory, "sensocto.log");
+	return { stop, logs: () => proxy.output + (existsSync(log) ? readFileSync(log, "utf8") : "") };
 }
 
 const PROGRAMS = {
@@ -113,6 +116,7 @@ function nginx({ directory, http, https, pem, servers }: Site): string {
 	const site = adapt("nginx.conf", [
 		["127.0.0.1:4000", `127.0.0.1:${servers[0]}`],
 		[/listen \[::\].*/g, ""],
+		["/var/log/nginx", directory],
 		["listen 80", `listen 127.0.0.1:${http}`],
 		["listen 443", `listen 127.0.0.1:${https}`],
 		["sensocto.example", "localhost"],
@@ -132,11 +136,11 @@ function nginxWith(site: string, directory: string): string {
 function caddy({ http, https, pem, servers }: Site): string {
 	const options = ["admin off", "local_certs", "skip_install_trust", "ocsp_stapling off"];
 	const ports = ["default_bind 127.0.0.1", `http_port ${http}`, `https_port ${https}`];
-	const site = adapt("Caddyfile", [
+	return adapt("Caddyfile", [
+		[/^\{$/gm, ["{", ...options, ...ports].join("\n")],
 		["127.0.0.1:4000", `127.0.0.1:${servers[0]}`],
 		["sensocto.example {", `localhost {\ntls ${pem} ${pem}`],
 	]);
-	return ["{", ...options, ...ports, "}", site].join("\n");
 }
 
 function haproxy({ http, https, pem, servers }: Site): string {

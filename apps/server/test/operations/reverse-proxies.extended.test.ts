@@ -1,8 +1,9 @@
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
-import type { IncomingMessage } from "node:http";
+import { createServer, type IncomingMessage } from "node:http";
 import { connect } from "node:http2";
 import { type RequestOptions, request } from "node:https";
+import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
 import { setDefaultCACertificates } from "node:tls";
 import { findProgram, TestEventSource, waitUntil } from "@sensocto/testkit";
@@ -181,6 +182,36 @@ for (const [index, program] of PROXIES.entries()) {
 		});
 	});
 }
+
+it.for(PROXIES)("%s logs no URL when a request fails", async (program, { skip }) => {
+	skip(isMissing(program));
+	// Stands in for a server that fails before or during its response. HAProxy would pass on a plain disconnect.
+	const failing = createServer(({ socket, url }, response) => {
+		if (url!.startsWith("/health")) response.end();
+		else if (url!.startsWith("/before")) socket.end("HTTP/1.1 200 OK\r\ninvalid header\r\n\r\n");
+		else response.writeHead(200, { "content-type": "text/event-stream" }).write("data: 1\n\n");
+	});
+	await once(failing.listen(0, "127.0.0.1"), "listening");
+	onTestFinished(() => failing.close().closeAllConnections());
+	const proxy = await launchProxy(program, [(failing.address() as AddressInfo).port], certificate);
+	onTestFinished(() => proxy.stop());
+	const get = (route: string, base = proxy.url) =>
+		fetch(`${base}${route}/secret-key?token=secret-token`, {
+			headers: { referer: `${proxy.url}/secret-page` },
+			redirect: "manual",
+		});
+	expect((await get("/plain", proxy.plainUrl)).status).toBe(308);
+	expect((await get("/before")).status).toBe(502);
+	await (await get("/client-leaves")).body!.cancel();
+	const cut = await get("/during");
+	failing.close().closeAllConnections();
+	await cut.text().catch(() => {});
+	expect([502, 503]).toContain((await get("/down")).status);
+	await expect.poll(proxy.logs).toMatch(/(GET |"status":)502[\s\S]*(GET |"status":)50[23]/);
+	const written = proxy.logs();
+	await proxy.stop();
+	expect(written + proxy.logs()).not.toContain("secret");
+});
 
 // The server sends a ping every 30 s, so the proxies wait together.
 it.concurrent.for(PROXIES)(

@@ -207,7 +207,17 @@ it("restores Caddy's configuration if it rejects the site, and completes the ins
 	expect(machine.read(CADDYFILE)).toBe("blog.example {\n}");
 	machine.failing = undefined;
 	expect((await install()).steps).toHaveLength(1);
-	expect(machine.read(CADDYFILE)).toBe("blog.example {\n}\nimport /etc/sensocto/Caddyfile\n");
+	expect(machine.read(CADDYFILE)).toMatch(
+		/^\{\n[\s\S]*request>uri delete[\s\S]*\n\}\n\nblog.example \{\n\}\nimport \/etc\/sensocto\/Caddyfile\n$/,
+	);
+});
+
+it("adds the log filter to the global options of an existing installation, once", async () => {
+	machine.write(CADDYFILE, "# Mine\n{\n\temail me@example.org\n}\nimport /etc/sensocto/Caddyfile\n");
+	await install();
+	expect((await install()).steps).toEqual([]);
+	expect(machine.read(CADDYFILE)).toMatch(/^# Mine\n\{\n[\s\S]*request>uri delete[\s\S]*\temail me@example.org\n\}\nimport \S+\n$/);
+	expect(machine.read("/etc/sensocto/Caddyfile")).not.toMatch(/^\{/m);
 });
 
 it("leaves the operator's own site and relay alone", async () => {
