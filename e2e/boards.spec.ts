@@ -2,6 +2,7 @@ import type { Page } from "@playwright/test";
 import type { DurableState } from "@sensocto/client";
 import { graveFindings } from "./fixtures/axe-violations.ts";
 import { emulateBoard } from "./fixtures/emulated-board.ts";
+import { register, signIn } from "./fixtures/register.ts";
 import { expect, test } from "./fixtures/test.ts";
 import { expectUsable } from "./fixtures/usable-page.ts";
 
@@ -123,6 +124,44 @@ test("a board's samples of an outage are stored although the page was left", asy
 	const history = `/api/sensors/${encodeURIComponent(sensorId)}/attributes/A0/history?from=${from}&to=${to}&max_points=20000`;
 	const stored = async () => (await platform.api<{ v: number[] }>(history)).v.join();
 	await expect.poll(stored, { timeout: 40_000 }).toContain(expected.join());
+});
+
+test.describe("with required sign-in", () => {
+	test.use({ settings: { HOST_SENSOR: "false", AUTH_MODE: "required" } });
+
+	test("a sign-out first sends a board's unsent samples, and warns only if it cannot", async ({ page, platform }) => {
+		test.slow();
+		await register(page, "Ida", "ida@example.org");
+		await emulateBoard(page);
+		await page.goto("/board");
+		await page.getByRole("button", { name: "USB", exact: true }).click();
+		await expect(tileOf(page, "temp")).toHaveAttribute("data-state", "live", { timeout: 20_000 });
+		const sensorId = (await tileOf(page, "temp").getAttribute("data-sensor"))!;
+		await platform.halt();
+		const from = Date.now();
+		const unsent = async () => (await savedSamples(page)).filter(({ timestamp }) => timestamp > from);
+		await expect.poll(async () => (await unsent()).length).toBeGreaterThan(100);
+		const expected = (await unsent()).slice(0, 100).map(({ payload }) => payload);
+		await page.getByRole("button", { name: "Stop" }).click();
+		await page.goto("about:blank");
+
+		let areSocketsBlocked = true;
+		await page.routeWebSocket(/\/socket\//, (socket) => void (areSocketsBlocked ? socket.close() : socket.connectToServer()));
+		await page.context().route("**/socket/**", (route) => (areSocketsBlocked ? route.abort() : route.continue()));
+		await platform.launch();
+		await page.goto("/settings");
+		await page.getByTestId("sign-out").click();
+		await expect(page.getByTestId("unsent-warning")).toContainText("Some samples on this device have not been sent");
+
+		await page.reload();
+		await expect(page.getByTestId("sign-out")).toHaveText("Sign out");
+		areSocketsBlocked = false;
+		await page.getByTestId("sign-out").click();
+		await expect(page).toHaveURL(/sign-in/);
+		await signIn(page, "ida@example.org");
+		const history = `/api/sensors/${encodeURIComponent(sensorId)}/attributes/A0/history?from=${from}&to=${Date.now()}&max_points=20000`;
+		expect((await (await page.request.get(history)).json()).v.join()).toContain(expected.join());
+	});
 });
 
 for (const kind of ["Nordic", "micro:bit"] as const)

@@ -205,6 +205,27 @@ test("a refused practice stays until it is discarded, is hidden from the next pe
 	expect(await countStored(phone)).toBe(0);
 });
 
+test("a sign-out first sends the waiting practice", async ({ browser, platform }) => {
+	const phone = await newPhone(browser, platform);
+	let isReachable = false;
+	await phone.context().route("**/api/practice/*", (route) => (isReachable ? route.continue() : route.abort()));
+	await signInAsGuest(phone, "Ida");
+	await practiseBriefly(phone);
+	await phone.getByRole("main").getByRole("link", { name: "Done" }).click();
+	await expect(phone.getByTestId("waiting-practice")).toContainText("1 practice");
+	await phone.goto("/settings");
+	await button(phone, "Sign out").click();
+	await expect(phone.getByTestId("unsent-warning")).toContainText("1 practice on this device");
+	await button(phone, "Sign out").click();
+	await expect(phone.getByTestId("unsent-warning")).toBeHidden();
+
+	isReachable = true;
+	await button(phone, "Sign out").click();
+	await expect(button(phone, "Sign out without deleting")).toBeVisible();
+	expect(await phone.getByTestId("unsent-warning").count()).toBe(0);
+	expect(await sessionsOf(phone)).toHaveLength(1);
+});
+
 test.describe("with required sign-in", () => {
 	test.use({ settings: { SIMULATOR_ENABLED: "false", AUTH_MODE: "required" } });
 

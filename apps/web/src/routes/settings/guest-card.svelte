@@ -7,6 +7,7 @@ import RememberMe from "../../features/account/remember-me.svelte";
 import RememberTerms from "../../features/account/remember-terms.svelte";
 import { signInOptions } from "../../features/account/sign-in-options.svelte.ts";
 import RestrictedNotice from "../../features/practice/restricted-notice.svelte";
+import { sendWaiting } from "../../features/sign-out/send-waiting.svelte.ts";
 import { signOutWith } from "../../features/sign-out/sign-out-with.ts";
 import UnsentWarning from "../../features/sign-out/unsent-warning.svelte";
 import { dateTimeText } from "../../text/date-text.ts";
@@ -22,7 +23,7 @@ let devices = $state.raw<readonly GuestDevice[]>([]);
 
 const toggleLeaving = () =>
 	attempt.run(async () => {
-		if (!isLeaving) devices = await accountApi.guestDevices();
+		if (!isLeaving) [devices] = await Promise.all([accountApi.guestDevices(), sendWaiting()]);
 		isLeaving = !isLeaving;
 	});
 const endThisDevice = () => accountApi.endGuestDevice(devices.find(({ current }) => current)!.id);

@@ -1,8 +1,9 @@
 <script lang="ts">
 import { accountApi } from "../../api/account-api.ts";
 import type { Attempt } from "../../api/attempt.svelte.ts";
-import { outbox } from "../../features/outbox/outbox.svelte.ts";
+import { sendWaiting } from "../../features/sign-out/send-waiting.svelte.ts";
 import { signOutWith } from "../../features/sign-out/sign-out-with.ts";
+import { unsentText } from "../../features/sign-out/unsent-text.ts";
 import UnsentWarning from "../../features/sign-out/unsent-warning.svelte";
 import GuestWarning from "./guest-warning.svelte";
 
@@ -15,8 +16,9 @@ let guestName = $state<string>();
 const leave = () =>
 	attempt.run(async () => {
 		if (!isWarned) {
-			guestName = (await accountApi.browserGuest().catch(() => undefined))?.guest?.name;
-			isWarned = guestName !== undefined || outbox.unsent.length > 0;
+			const [browser] = await Promise.all([accountApi.browserGuest().catch(() => undefined), sendWaiting()]);
+			guestName = browser?.guest?.name;
+			isWarned = guestName !== undefined || unsentText() !== "";
 			if (isWarned) return;
 		}
 		await signOutWith();

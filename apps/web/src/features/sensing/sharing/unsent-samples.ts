@@ -34,6 +34,9 @@ const store = new IndexedStore();
 /** The owners who have signed out. Their streams may still be closing. */
 const signedOut = new Set<string>();
 
+/** The open streams of this page, with their owners. */
+const streams = new Map<DurableStream, string>();
+
 /** The latest name of each sensor that this page has streamed. A backlog must not bring back an earlier one. */
 const names = new Map<string, Pick<SensorIdentity, "connectorName" | "sensorName">>();
 
@@ -55,6 +58,7 @@ export function keepUnsent(stream: DurableStream, owner: string): () => void {
 	names.set(identity.sensorId, { sensorName: identity.sensorName, connectorName: identity.connectorName });
 	// The stream's identity loses an attribute as soon as it is no longer shared.
 	const attributes = { ...identity.attributes };
+	streams.set(stream, owner);
 	const ended = new AbortController();
 	const { signal } = ended;
 	let isSaved = false;
@@ -77,6 +81,7 @@ export function keepUnsent(stream: DurableStream, owner: string): () => void {
 			await new Promise((resolve) => signal.addEventListener("abort", resolve));
 		}
 		await save();
+		streams.delete(stream);
 	});
 	return () => ended.abort();
 }
@@ -95,6 +100,32 @@ export async function sendBacklogs(owner: string, options: SocketOptions): Promi
 		};
 		await navigator.locks.request(lockOf(session), { ifAvailable: true }, sendIfFree).catch(() => {});
 	}
+}
+
+/**
+ * Makes this page's streams of an owner send their samples now.
+ *
+ * @returns a function that reports whether any sample that is waiting now, in any tab, is still unacknowledged. Later
+ * samples do not count, because a running stream always has some.
+ */
+export async function flushUnsent(owner: string): Promise<() => Promise<boolean>> {
+	const ownStreams = (): DurableStream[] => [...streams.keys()].filter((stream) => streams.get(stream) === owner);
+	/** Returns the waiting samples by session. A stream is more recent than its saved state. */
+	const read = async () => {
+		const saved = (await readBacklogs()).filter((backlog) => backlog.owner === owner);
+		const states = [...saved, ...ownStreams().map((stream) => stream.snapshot())].map(({ state }) => state);
+		return new Map(states.map(({ batches, session, waiting }) => [session, [...batches.flat(), ...waiting]]));
+	};
+	// A session's samples are acknowledged in order.
+	const newest = [...(await read())].flatMap(([session, samples]) => samples.slice(-1).map((last) => ({ session, last })));
+	for (const stream of ownStreams()) stream.flush();
+	return async () => {
+		if (newest.length === 0) return false;
+		const waiting = await read();
+		return newest.some(({ last, session }) =>
+			waiting.get(session)?.some(({ attribute_id, timestamp }) => timestamp === last.timestamp && attribute_id === last.attribute_id),
+		);
+	};
 }
 
 /** Deletes the backlogs of an owner who signs out. */
