@@ -302,5 +302,21 @@ test.describe("on a new server", () => {
 		const { reads, sensors } = await myData();
 		expect(sensors.find(({ sensor_id }) => sensor_id === "strap").rooms).toMatchObject([{ paused: true }]);
 		expect(reads).toEqual([]);
+
+		const file = { name: "night.csv", mimeType: "text/csv", buffer: Buffer.from("time,heartrate\n2025-03-01T00:00:00Z,55\n2025-03-01T00:10:00Z,56\n") };
+		await expect(await member.request.post("/api/imports", { multipart: { sensor: "night", file }, headers })).toBeOK();
+		const roomsOfImport = async () => (await myData()).sensors.find(({ sensor_id }) => sensor_id === "night")?.rooms;
+		await expect.poll(roomsOfImport).toEqual([]);
+		await member.goto("/sensors/night");
+		for (const isChosen of [false, true]) {
+			await member.getByTestId("play-live").click();
+			await member.getByTestId("play-live-room").selectOption("Other");
+			const choice = member.getByLabel("Also add the original sensors");
+			await expect(choice).not.toBeChecked();
+			if (isChosen) await choice.check();
+			await member.getByTestId("play-live-start").click();
+			await expect(member.getByRole("dialog")).toBeHidden();
+			expect(await roomsOfImport()).toMatchObject(isChosen ? [{ room_id: other.id }] : []);
+		}
 	});
 });

@@ -5,7 +5,6 @@ import { Attempt } from "../../api/attempt.svelte.ts";
 import { replayApi } from "../../api/replay-api.ts";
 import { roomApi } from "../../api/room-api.ts";
 import { SPEEDS } from "../../stores/clock/speeds.ts";
-import { NamedSensors } from "../../stores/named-sensors.svelte.ts";
 import { playingSpeed } from "../../text/playing-time.ts";
 import Problem from "../../ui/problem.svelte";
 import { activeReplays } from "./active-replays.svelte.ts";
@@ -29,11 +28,11 @@ const attempt = new Attempt();
 let rooms = $state.raw<readonly RoomView[]>([]);
 let own = $state.raw<MyData["sensors"]>([]);
 let room = $state("");
+let addsToRoom = $state(false);
 let speed = $state(1);
 let isLoop = $state(false);
 let isOnlyShown = $state(false);
 
-const named = new NamedSensors(() => sensors);
 /** The user's sensors that others can see only in rooms. */
 const hidden = $derived(
 	own.filter(({ sensor_id, visibility }) => sensors.includes(sensor_id) && visibility === "room"),
@@ -45,11 +44,6 @@ const isPaused = (sensor: MyData["sensors"][number]): boolean => sharingOf(senso
 const addable = $derived(
 	hidden.filter((each) => !isPaused(each) && (sharingOf(each)?.live ?? "none") === "none"),
 );
-// A device would also share its future data, and adding any sensor resumes a paused practice.
-const isPreselected = $derived(
-	!own.some(isPaused) && addable.every(({ sensor_id }) => named.find(sensor_id)?.connector_id === "import"),
-);
-let addsToRoom = $derived(room !== "" && isPreselected);
 
 $effect(() => {
 	// Users without rooms or without an account replay in the lobby.
@@ -93,7 +87,7 @@ async function play(): Promise<void> {
 	</p>
 	<label class="field">
 		Where
-		<select class="select" data-testid="play-live-room" bind:value={room}>
+		<select class="select" data-testid="play-live-room" bind:value={room} onchange={() => (addsToRoom = false)}>
 			<option value="">In the lobby</option>
 			{#each rooms as { id, name: called } (id)}
 				<option value={id}>{called}</option>
