@@ -129,7 +129,10 @@ test("a board's samples of an outage are stored although the page was left", asy
 test.describe("with required sign-in", () => {
 	test.use({ settings: { HOST_SENSOR: "false", AUTH_MODE: "required" } });
 
-	test("a sign-out first sends a board's unsent samples, and warns only if it cannot", async ({ page, platform }) => {
+	test("a sign-out first sends a board's unsent samples, and warns only if it cannot", async ({
+		page,
+		platform,
+	}) => {
 		test.slow();
 		await register(page, "Ida", "ida@example.org");
 		await emulateBoard(page);
@@ -146,12 +149,19 @@ test.describe("with required sign-in", () => {
 		await page.goto("about:blank");
 
 		let areSocketsBlocked = true;
-		await page.routeWebSocket(/\/socket\//, (socket) => void (areSocketsBlocked ? socket.close() : socket.connectToServer()));
-		await page.context().route("**/socket/**", (route) => (areSocketsBlocked ? route.abort() : route.continue()));
+		await page.routeWebSocket(
+			/\/socket\//,
+			(socket) => void (areSocketsBlocked ? socket.close() : socket.connectToServer()),
+		);
+		await page
+			.context()
+			.route("**/socket/**", (route) => (areSocketsBlocked ? route.abort() : route.continue()));
 		await platform.launch();
 		await page.goto("/settings");
 		await page.getByTestId("sign-out").click();
-		await expect(page.getByTestId("unsent-warning")).toContainText("Some samples on this device have not been sent");
+		await expect(page.getByTestId("unsent-warning")).toContainText(
+			"Some samples on this device have not been sent",
+		);
 
 		await page.reload();
 		await expect(page.getByTestId("sign-out")).toHaveText("Sign out");

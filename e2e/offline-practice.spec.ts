@@ -208,7 +208,9 @@ test("a refused practice stays until it is discarded, is hidden from the next pe
 test("a sign-out first sends the waiting practice", async ({ browser, platform }) => {
 	const phone = await newPhone(browser, platform);
 	let isReachable = false;
-	await phone.context().route("**/api/practice/*", (route) => (isReachable ? route.continue() : route.abort()));
+	await phone
+		.context()
+		.route("**/api/practice/*", (route) => (isReachable ? route.continue() : route.abort()));
 	await signInAsGuest(phone, "Ida");
 	await practiseBriefly(phone);
 	await phone.getByRole("main").getByRole("link", { name: "Done" }).click();

@@ -303,9 +303,16 @@ test.describe("on a new server", () => {
 		expect(sensors.find(({ sensor_id }) => sensor_id === "strap").rooms).toMatchObject([{ paused: true }]);
 		expect(reads).toEqual([]);
 
-		const file = { name: "night.csv", mimeType: "text/csv", buffer: Buffer.from("time,heartrate\n2025-03-01T00:00:00Z,55\n2025-03-01T00:10:00Z,56\n") };
-		await expect(await member.request.post("/api/imports", { multipart: { sensor: "night", file }, headers })).toBeOK();
-		const roomsOfImport = async () => (await myData()).sensors.find(({ sensor_id }) => sensor_id === "night")?.rooms;
+		const file = {
+			name: "night.csv",
+			mimeType: "text/csv",
+			buffer: Buffer.from("time,heartrate\n2025-03-01T00:00:00Z,55\n2025-03-01T00:10:00Z,56\n"),
+		};
+		await expect(
+			await member.request.post("/api/imports", { multipart: { sensor: "night", file }, headers }),
+		).toBeOK();
+		const roomsOfImport = async () =>
+			(await myData()).sensors.find(({ sensor_id }) => sensor_id === "night")?.rooms;
 		await expect.poll(roomsOfImport).toEqual([]);
 		await member.goto("/sensors/night");
 		for (const isChosen of [false, true]) {

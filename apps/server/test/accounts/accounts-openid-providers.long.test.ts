@@ -306,7 +306,10 @@ it("keeps the links of each issuer apart, including those that were stored witho
 	expect(await signIn({ sub: `second-${sub}` })).toBe(email);
 	const leaver = new BrowserSession(server);
 	await signIn({ sub: recent.sub }, leaver);
-	const [unlinked] = await queryDatabase(server.dataDir, `select id from accounts where account_id like '% ${recent.sub}'`);
+	const [unlinked] = await queryDatabase(
+		server.dataDir,
+		`select id from accounts where account_id like '% ${recent.sub}'`,
+	);
 	await leaver.send("DELETE", "/api/me/providers/google");
 	const journaled = `select is_deleted from restore_journal where subject_id = '${unlinked!.id}'`;
 	expect(await queryDatabase(server.dataDir, journaled)).toEqual([{ is_deleted: true }]);

@@ -216,7 +216,9 @@ it("adds the log filter to the global options of an existing installation, once"
 	machine.write(CADDYFILE, "# Mine\n{\n\temail me@example.org\n}\nimport /etc/sensocto/Caddyfile\n");
 	await install();
 	expect((await install()).steps).toEqual([]);
-	expect(machine.read(CADDYFILE)).toMatch(/^# Mine\n\{\n[\s\S]*request>uri delete[\s\S]*\temail me@example.org\n\}\nimport \S+\n$/);
+	expect(machine.read(CADDYFILE)).toMatch(
+		/^# Mine\n\{\n[\s\S]*request>uri delete[\s\S]*\temail me@example.org\n\}\nimport \S+\n$/,
+	);
 	expect(machine.read("/etc/sensocto/Caddyfile")).not.toMatch(/^\{/m);
 });
 

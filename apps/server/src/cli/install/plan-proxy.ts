@@ -43,7 +43,9 @@ export function planProxy(plan: Plan, upstream: string): void {
 	const changes = [
 		...(isNeeded ? [`write ${SITE}`] : []),
 		...(isImported ? [] : [`append "${IMPORT}" to ${MAIN}`]),
-		...(hasOptions ? [] : [`add the option "${LOG_OPTION}" to ${MAIN}, which keeps URLs out of Caddy's error log`]),
+		...(hasOptions
+			? []
+			: [`add the option "${LOG_OPTION}" to ${MAIN}, which keeps URLs out of Caddy's error log`]),
 		"load the configuration",
 	];
 	plan.add(`Let Caddy serve https://${hostname}: ${changes.join(", ")}`, () => {
@@ -68,5 +70,7 @@ export function planProxy(plan: Plan, upstream: string): void {
 /** Adds global options to a Caddyfile's block for them, or starts the file with such a block. */
 function withOptions(caddyfile: string, options: string): string {
 	const opening = /^[ \t]*\{[ \t]*(#.*)?\r?\n/m;
-	return opening.test(caddyfile) ? caddyfile.replace(opening, (line) => line + options) : `{\n${options}}\n\n${caddyfile}`;
+	return opening.test(caddyfile)
+		? caddyfile.replace(opening, (line) => line + options)
+		: `{\n${options}}\n\n${caddyfile}`;
 }

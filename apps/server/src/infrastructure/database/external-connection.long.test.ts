@@ -34,9 +34,13 @@ function makeCertificate(directory: string, name: string): string {
 function revocationList(certificate: string, isRevoked: boolean): string {
 	const [config, index] = [`${certificate}.cnf`, `${certificate}.index`];
 	writeFileSync(index, "");
-	writeFileSync(config, `[ca]\ndefault_ca=own\n[own]\ndatabase=${index}\ndefault_md=sha256\ndefault_crl_days=1\n`);
+	writeFileSync(
+		config,
+		`[ca]\ndefault_ca=own\n[own]\ndatabase=${index}\ndefault_md=sha256\ndefault_crl_days=1\n`,
+	);
 	const signer = ["-config", config, "-cert", certificate, "-keyfile", certificate.replace(/crt$/, "key")];
-	const run = (...args: string[]) => execFileSync(openssl!, ["ca", ...signer, ...args], { stdio: "pipe" }).toString();
+	const run = (...args: string[]) =>
+		execFileSync(openssl!, ["ca", ...signer, ...args], { stdio: "pipe" }).toString();
 	if (isRevoked) run("-revoke", certificate);
 	return run("-gencrl");
 }
@@ -139,19 +143,22 @@ describe.skipIf(openssl === undefined)("connections to an external database by U
 		expect(await outcome(url)).toBe(true);
 	});
 
-	it.each(["sslcrl", "sslcrldir"])("rejects a certificate once %s revokes it, without a restart", async (name) => {
-		const lists = path.join(directory, name);
-		mkdirSync(lists);
-		const file = path.join(lists, "lists.pem");
-		writeFileSync(file, revocationList(authority, false));
-		execFileSync(openssl!, ["rehash", lists]);
-		const url = `${named(encrypted.url)}?sslmode=verify-full&sslrootcert=${authority}&${name}=${name === "sslcrl" ? file : lists}`;
-		expect(await outcome(url)).toBe(true);
-		const pool = createPool(await externalConnection(url), 1, () => {});
-		onTestFinished(() => pool.end());
-		writeFileSync(file, revocationList(stranger, false) + revocationList(authority, true));
-		await expect(pool.query("select")).rejects.toThrow("certificate revoked");
-	});
+	it.each(["sslcrl", "sslcrldir"])(
+		"rejects a certificate once %s revokes it, without a restart",
+		async (name) => {
+			const lists = path.join(directory, name);
+			mkdirSync(lists);
+			const file = path.join(lists, "lists.pem");
+			writeFileSync(file, revocationList(authority, false));
+			execFileSync(openssl!, ["rehash", lists]);
+			const url = `${named(encrypted.url)}?sslmode=verify-full&sslrootcert=${authority}&${name}=${name === "sslcrl" ? file : lists}`;
+			expect(await outcome(url)).toBe(true);
+			const pool = createPool(await externalConnection(url), 1, () => {});
+			onTestFinished(() => pool.end());
+			writeFileSync(file, revocationList(stranger, false) + revocationList(authority, true));
+			await expect(pool.query("select")).rejects.toThrow("certificate revoked");
+		},
+	);
 
 	it("keeps to the TLS versions of the URL and the environment, and to requiressl", async () => {
 		const version = "select version from pg_stat_ssl where pid = pg_backend_pid()";

@@ -25,10 +25,14 @@ export async function externalConnection(databaseUrl: string): Promise<ExternalC
 	const { connection, parameters } = readDatabaseUrl(databaseUrl);
 	for (const [name, demanding] of Object.entries(UNSUPPORTED)) {
 		const value = settingOf(parameters, process.env, name) ?? "";
-		if (demanding.test(value)) throw new Error(`${name}=${value} is not supported; remove it from the database URL and the environment`);
+		if (demanding.test(value))
+			throw new Error(
+				`${name}=${value} is not supported; remove it from the database URL and the environment`,
+			);
 	}
 	// The service file may contain any of the security parameters.
-	if (parameters.has("service")) throw new Error("service is not supported; write its parameters in the database URL");
+	if (parameters.has("service"))
+		throw new Error("service is not supported; write its parameters in the database URL");
 	const rules = authenticationRules(parameters, process.env);
 	// Unix sockets never use TLS.
 	const isSocket = (connection.host ?? process.env.PGHOST)?.startsWith("/");

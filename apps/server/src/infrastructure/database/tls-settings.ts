@@ -62,7 +62,11 @@ export function tlsChoices(
 	};
 	const directory = setting("sslcrldir");
 	if (tls.rejectUnauthorized !== false)
-		checkRevocations(tls, directory === undefined ? file("sslcrl", "root.crl") : setting("sslcrl"), directory);
+		checkRevocations(
+			tls,
+			directory === undefined ? file("sslcrl", "root.crl") : setting("sslcrl"),
+			directory,
+		);
 	else if ((setting("sslcrl") ?? directory) !== undefined)
 		throw new Error("sslcrl and sslcrldir need a verified certificate; set sslmode=verify-full");
 	if (mode === "allow") return [false, tls];
@@ -88,14 +92,22 @@ function readVersion(name: string, given: string | undefined): SecureVersion | u
 }
 
 /** Adds the revocation lists. They are read for each connection, because they expire and are replaced while the server runs. */
-function checkRevocations(tls: ConnectionOptions, file: string | undefined, directory: string | undefined): void {
+function checkRevocations(
+	tls: ConnectionOptions,
+	file: string | undefined,
+	directory: string | undefined,
+): void {
 	if (file === undefined && directory === undefined) return;
 	const readLists = (): string[] => {
 		// `openssl rehash` names the lists in a directory.
-		const hashed = (directory ? readdirSync(directory) : []).filter((name) => /^[\da-f]{8}\.r\d+$/.test(name));
+		const hashed = (directory ? readdirSync(directory) : []).filter((name) =>
+			/^[\da-f]{8}\.r\d+$/.test(name),
+		);
 		const files = [...(file ? [file] : []), ...hashed.map((name) => path.join(directory!, name))];
 		// Node reads only the first list of a text.
-		const lists = files.flatMap((each) => read(each).match(/-----BEGIN X509 CRL[\s\S]+?END X509 CRL-----/g) ?? []);
+		const lists = files.flatMap(
+			(each) => read(each).match(/-----BEGIN X509 CRL[\s\S]+?END X509 CRL-----/g) ?? [],
+		);
 		if (lists.length > 0) return lists;
 		throw new Error(`${file ?? directory} contains no certificate revocation list in PEM format`);
 	};

@@ -23,7 +23,9 @@ export function openIdRoutes(app: TypedApp, { database, hasMail, issuer, me }: O
 	const methodsOf = async (userId: string): Promise<string[]> => {
 		const accounts = database.get().kysely.selectFrom("accounts").where("user_id", "=", userId);
 		const rows = await accounts.select(["provider_id", "issuer"]).execute();
-		const current = rows.filter((row) => row.provider_id !== PROVIDER_ID || issuer === undefined || isLinkTo(issuer, row));
+		const current = rows.filter(
+			(row) => row.provider_id !== PROVIDER_ID || issuer === undefined || isLinkTo(issuer, row),
+		);
 		return [...new Set(current.map((row) => row.provider_id))];
 	};
 

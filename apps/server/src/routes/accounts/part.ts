@@ -119,7 +119,12 @@ export function accountRoutesPart({ clock, config, parts }: Base, server: Server
 			});
 			guestDeviceRoutes(app, { endRevoked, guests, guestStore });
 			await tokenRoutes(app, { me, store: tokens });
-			openIdRoutes(app, { me, database: database.ref, hasMail: mail.delivery !== "none", issuer: accounts.provider?.issuer });
+			openIdRoutes(app, {
+				me,
+				database: database.ref,
+				hasMail: mail.delivery !== "none",
+				issuer: accounts.provider?.issuer,
+			});
 			invitationRoutes(app, inviting);
 			await peopleRoutes(app, { ...accounts, ownership, registry, rooms: rooms.store });
 			createDeviceLinkRoute(app, linking);

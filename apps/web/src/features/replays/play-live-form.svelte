@@ -87,7 +87,12 @@ async function play(): Promise<void> {
 	</p>
 	<label class="field">
 		Where
-		<select class="select" data-testid="play-live-room" bind:value={room} onchange={() => (addsToRoom = false)}>
+		<select
+			class="select"
+			data-testid="play-live-room"
+			bind:value={room}
+			onchange={() => (addsToRoom = false)}
+		>
 			<option value="">In the lobby</option>
 			{#each rooms as { id, name: called } (id)}
 				<option value={id}>{called}</option>

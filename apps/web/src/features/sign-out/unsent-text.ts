@@ -3,7 +3,9 @@ import { leftOver } from "./send-waiting.svelte.ts";
 
 /** Returns the warning that signing out deletes the practice and samples that the server does not have yet. Empty if there are none. */
 export function unsentText(): string {
-	const samples = leftOver.hasSamples ? "Some samples on this device have not been sent, and will be deleted." : "";
+	const samples = leftOver.hasSamples
+		? "Some samples on this device have not been sent, and will be deleted."
+		: "";
 	return [practiceText(), samples].join(" ").trim();
 }
 

@@ -109,7 +109,8 @@ export async function sendBacklogs(owner: string, options: SocketOptions): Promi
  * samples do not count, because a running stream always has some.
  */
 export async function flushUnsent(owner: string): Promise<() => Promise<boolean>> {
-	const ownStreams = (): DurableStream[] => [...streams.keys()].filter((stream) => streams.get(stream) === owner);
+	const ownStreams = (): DurableStream[] =>
+		[...streams.keys()].filter((stream) => streams.get(stream) === owner);
 	/** Returns the waiting samples by session. A stream is more recent than its saved state. */
 	const read = async () => {
 		const saved = (await readBacklogs()).filter((backlog) => backlog.owner === owner);
@@ -117,13 +118,19 @@ export async function flushUnsent(owner: string): Promise<() => Promise<boolean>
 		return new Map(states.map(({ batches, session, waiting }) => [session, [...batches.flat(), ...waiting]]));
 	};
 	// A session's samples are acknowledged in order.
-	const newest = [...(await read())].flatMap(([session, samples]) => samples.slice(-1).map((last) => ({ session, last })));
+	const newest = [...(await read())].flatMap(([session, samples]) =>
+		samples.slice(-1).map((last) => ({ session, last })),
+	);
 	for (const stream of ownStreams()) stream.flush();
 	return async () => {
 		if (newest.length === 0) return false;
 		const waiting = await read();
 		return newest.some(({ last, session }) =>
-			waiting.get(session)?.some(({ attribute_id, timestamp }) => timestamp === last.timestamp && attribute_id === last.attribute_id),
+			waiting
+				.get(session)
+				?.some(
+					({ attribute_id, timestamp }) => timestamp === last.timestamp && attribute_id === last.attribute_id,
+				),
 		);
 	};
 }
