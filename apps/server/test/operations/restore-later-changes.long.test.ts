@@ -1,9 +1,11 @@
-import { rmSync } from "node:fs";
+import { existsSync, rmSync } from "node:fs";
 import path from "node:path";
+import { loadAutomerge } from "@sensocto/room-doc";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { AUTH_REQUIRED, Caller } from "../harness/access-fixture.ts";
 import { BrowserSession, register } from "../harness/browser-session.ts";
 import { columnsWith } from "../harness/find-marker.ts";
+import { openDocument } from "../harness/open-document.ts";
 import { queryDatabase } from "../harness/query-database.ts";
 import { enableTotp } from "../harness/totp-code.ts";
 import { TestServer, temporaryDirectory } from "../launch-server.ts";
@@ -198,6 +200,46 @@ it(
 		expect(await signIn("removed")).toBe(200);
 		expect([await signIn("replaced", stolen), await signIn("replaced", renewed)]).toEqual([401, 200]);
 		expect([await signIn("spent", spent), await signIn("spent", unspent)]).toEqual([401, 200]);
+	},
+	TIMEOUT_MS,
+);
+
+it(
+	"deletes the room files that were deleted later, with their playlist items",
+	async () => {
+		await loadAutomerge();
+		const host = await user("Fay");
+		const room = await host.room();
+		const { doc } = await openDocument(host, room.id);
+		const upload = async (id: string): Promise<{ hash: string; url: string }> => {
+			const file = await host.ok("POST", `${room.path}/files?name=${id}.mp3`, `the sound of ${id}`);
+			doc.putItem("media", {
+				id,
+				kind: "audio",
+				source: file.url,
+				title: id,
+				duration_ms: null,
+				start_ms: 0,
+			});
+			return file;
+		};
+		const [kept, deleted] = [await upload("kept"), await upload("deleted")];
+		const listed = () =>
+			queryDatabase(server.dataDir, `select id from playlist_items where room_id = '${room.id}'`);
+		await expect.poll(listed, WITHIN).toHaveLength(2);
+		await backUp("files");
+		doc.removeItem("media", "deleted");
+		await expect.poll(() => host.status(deleted.url), WITHIN).toBe(404);
+
+		// The second restore replaces a database that knows the deletion only from the first.
+		for (let round = 0; round < 2; round++) {
+			await restore("files");
+			const isOnDisk = ({ hash }: { hash: string }): boolean =>
+				existsSync(path.join(server.dataDir, "blobs", hash.slice(0, 2), hash));
+			await expect.poll(() => [kept, deleted].map(isOnDisk), WITHIN).toEqual([true, false]);
+			expect([await host.status(kept.url), await host.status(deleted.url)]).toEqual([200, 404]);
+			await expect.poll(listed, WITHIN).toEqual([{ id: "kept" }]);
+		}
 	},
 	TIMEOUT_MS,
 );

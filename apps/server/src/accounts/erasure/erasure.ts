@@ -104,6 +104,7 @@ export class Erasure {
 	}: Selectable<ErasuresTable>): Promise<void> {
 		if (kind === "person") await this.#eraseData(subject_ids, sensor_row_ids);
 		else if (kind === "annotation") await this.#removeAnnotation(subject_ids[0]!, subject_ids[1]!);
+		else if (kind === "room file") await this.#eraseFile(subject_ids[0]!, subject_ids[1]!);
 		else await this.#eraseLobbyFiles(subject_ids[0]!);
 		const repeatAt = new Date(this.#context.clock.now() + REPEAT_MS);
 		if (repeat_at !== null) await this.#kysely.deleteFrom("erasures").where("id", "=", id).execute();
@@ -161,6 +162,10 @@ export class Erasure {
 	/** Guests are temporary, and their uploads must not fill the lobby permanently. Their other data stays in reports. */
 	async #eraseLobbyFiles(guestId: string): Promise<void> {
 		await this.#queueRooms(await this.#context.files.erase({ uploader_id: guestId, room_id: LOBBY_ROOM_ID }));
+	}
+
+	async #eraseFile(roomId: string, name: string): Promise<void> {
+		await this.#queueRooms(await this.#context.files.erase({ room_id: roomId, name }));
 	}
 
 	/** Includes sensors that another node has just stored, and those whose row is not stored yet. */

@@ -24,6 +24,7 @@ const MATCHES = {
 	room_docs: "t.room_id = j.subject_id::uuid",
 	room_tickets: "t.signature = j.subject_id",
 	room_annotations: `${IN_ROOM} and ${BY_ID}`,
+	blob_refs: `${IN_ROOM} and t.name = j.subject_id`,
 	recordings: BY_ID,
 	view_links: BY_ID,
 } as const;
@@ -68,6 +69,7 @@ export const READ_LATER: readonly string[] = [
 		select room_id, user_id, was_viewer, blocked_code from room_departures`,
 	"create temporary table later_merged on commit drop as select unnest(guest_ids) from users",
 	`create temporary table later_permanent on commit drop as select room_id, sensor_id from room_sensors`,
+	"create temporary table later_attached on commit drop as select id from attached_recordings",
 	`create temporary table later_deletions on commit drop as
 		select e.id, s.id as sensor_row_id, attribute_id, from_at, to_at, e.created_at, number, s.removed_at is not null as is_whole,
 			(select max(created_at) from sample_edits earlier where earlier.sensor_id = e.sensor_id and kind = 'shift'
@@ -103,6 +105,10 @@ export const APPLY_LATER: readonly string[] = [
 	`insert into erasures (kind, subject_ids) select 'annotation', array[j.room_id, j.subject_id]
 		from room_annotations t, ${entries("room_annotations", DELETED)} where ${MATCHES.room_annotations} and t.audience = 'room'`,
 	`${remove("room_annotations")} and t.audience <> 'room'`,
+	// The document lists files too. A recording that is still attached has only had its file replaced.
+	`insert into erasures (kind, subject_ids) select 'room file', array[j.room_id, j.subject_id]
+		from blob_refs t, ${entries("blob_refs", DELETED)} where ${MATCHES.blob_refs}
+			and (t.room_id, t.name) not in (select room_id, source from attached_recordings where id in (table later_attached))`,
 
 	update("sensors", copied("visibility public_sharing link_sharing wearers was_withdrawn")),
 	update(

@@ -8,7 +8,7 @@ declare module "../../infrastructure/database/schema.ts" {
 export interface RestoreJournalTable {
 	/** The name of the row's table. */
 	source: string;
-	/** A random id, which is never used again. For a grant or an offer, it is that of the sensor's row. */
+	/** A random id, which is never used again. For a grant or an offer, it is that of the sensor's row; for a room file, its URL path. */
 	subject_id: string;
 	/** Empty unless the row's key includes a room. */
 	room_id: string;
