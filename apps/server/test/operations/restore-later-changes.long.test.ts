@@ -1,5 +1,6 @@
 import { existsSync, rmSync } from "node:fs";
 import path from "node:path";
+import { HOUR_MS, MINUTE_MS } from "@sensocto/protocol";
 import { loadAutomerge } from "@sensocto/room-doc";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { AUTH_REQUIRED, Caller } from "../harness/access-fixture.ts";
@@ -239,6 +240,67 @@ it(
 			await expect.poll(() => [kept, deleted].map(isOnDisk), WITHIN).toEqual([true, false]);
 			expect([await host.status(kept.url), await host.status(deleted.url)]).toEqual([200, 404]);
 			await expect.poll(listed, WITHIN).toEqual([{ id: "kept" }]);
+		}
+	},
+	TIMEOUT_MS,
+);
+
+it(
+	"deletes the same samples again, although their times were shifted before or after the deletion",
+	async () => {
+		const owner = await user("Sid");
+		const start = Math.floor(Date.now() / HOUR_MS - 24) * HOUR_MS;
+		const at = (minute: number): number => start + minute * MINUTE_MS;
+		const samples = (id: string): string => `/api/sensors/${id}/samples`;
+		const shift = async (id: string, from: number, to: number, by: number): Promise<object> =>
+			(await owner.ok("POST", `${samples(id)}/shift`, { from: at(from), to: at(to), by_ms: by * MINUTE_MS }))
+				.undo;
+		const undo = (id: string, body: object) => owner.ok("POST", `${samples(id)}/shift`, body);
+		const remove = (id: string, from: number, to: number) =>
+			owner.ok("DELETE", `${samples(id)}?from=${at(from)}&to=${at(to)}`);
+		// Each sample's value is its original minute.
+		const expected = {
+			twice: [0, 1, 4, 5],
+			across: [0, 1, 4, 5],
+			vacated: [0, 1, 2, 3, 4, 5],
+			"undone-after": [1, 2, 3, 4, 5],
+			"undone-before": [0, 1, 2, 3, 4],
+			earlier: [0, 2, 3, 4, 5],
+		};
+		const ids = Object.keys(expected);
+		for (const id of ids)
+			await owner.feed(
+				id,
+				[0, 1, 2, 3, 4, 5].map((level) => ({ timestamp: at(level), level })),
+			);
+		const valuesOf = async (id: string): Promise<number[]> =>
+			(await owner.ok("GET", `${historyOf(id, "level")}?from=${at(-200)}&to=${at(200)}`)).v.toSorted();
+		const values = async () =>
+			Object.fromEntries(await Promise.all(ids.map(async (id) => [id, await valuesOf(id)])));
+		const backedUp = await shift("undone-before", 0, 5, 2);
+		await shift("earlier", 0, 5, 2);
+		await backUp("shifts");
+
+		await shift("twice", 0, 5, 2);
+		await shift("twice", 2, 7, 60);
+		await remove("twice", 64, 65);
+		await shift("across", 0, 2, 60);
+		await shift("across", 4, 5, 120);
+		await shift("across", 60, 61, -100);
+		await remove("across", 3, 62);
+		await shift("vacated", 0, 5, 60);
+		await remove("vacated", 0, 5);
+		const later = await shift("undone-after", 0, 5, 2);
+		await remove("undone-after", 2, 2);
+		await undo("undone-after", later);
+		await undo("undone-before", backedUp);
+		await remove("undone-before", 5, 5);
+		await remove("earlier", 3, 3);
+		expect(await values()).toEqual(expected);
+
+		for (let round = 0; round < 2; round++) {
+			await restore("shifts");
+			expect(await values()).toEqual(expected);
 		}
 	},
 	TIMEOUT_MS,

@@ -70,11 +70,10 @@ export const READ_LATER: readonly string[] = [
 	"create temporary table later_merged on commit drop as select unnest(guest_ids) from users",
 	`create temporary table later_permanent on commit drop as select room_id, sensor_id from room_sensors`,
 	"create temporary table later_attached on commit drop as select id from attached_recordings",
-	`create temporary table later_deletions on commit drop as
-		select e.id, s.id as sensor_row_id, attribute_id, from_at, to_at, e.created_at, number, s.removed_at is not null as is_whole,
-			(select max(created_at) from sample_edits earlier where earlier.sensor_id = e.sensor_id and kind = 'shift'
-				and undone_at is null and earlier.number < e.number) as shifted_at
-		from sample_edits e join sensors s on s.external_id = e.sensor_id where kind = 'delete' and undone_at is null`,
+	`create temporary table later_edits on commit drop as
+		select e.*, s.id as sensor_row_id, s.removed_at is not null as is_whole
+		from sample_edits e join sensors s on s.external_id = e.sensor_id;
+	create index on later_edits (sensor_id)`,
 ];
 
 const ERASED_IDS = "select subject_id from later where source = 'erasures'";

@@ -1,27 +1,28 @@
 import type pg from "pg";
+import type { ReadableRange } from "../../policy/grants.ts";
 import type { FetchFile } from "../history/files/restore-day.ts";
 import { FOR_EVER } from "../history/removal/affected-series.ts";
+import { type Edit, listEdits } from "../history/removal/edit-list.ts";
 import { removeSamples } from "../history/removal/removals.ts";
 import { APPLY_LATER, READ_LATER } from "./later-change-rules.ts";
+import { timesInBackup } from "./times-in-backup.ts";
 
 /** What repeating the changes needs besides the restore's transaction. */
 export interface LaterChangesContext {
 	/** Time of the backup's snapshot, in ISO 8601. */
 	readonly createdAt: string;
 	readonly obtain: FetchFile;
-	readonly warn: (message: string) => void;
 }
 
-/** A deletion of samples. `id` is null for a sensor that has been purged since. */
+/** A deletion of samples, with the times that they have in the backup. */
 interface Deletion {
+	/** Null for a sensor that has been purged since. */
 	readonly id: string | null;
-	readonly external_id: string;
+	readonly sensor_id: string;
 	readonly attribute_id: string | null;
-	readonly from_at: Date;
-	readonly to_at: Date;
+	readonly times: readonly ReadableRange[];
 	readonly created_at: Date;
 	readonly is_whole: boolean;
-	readonly is_shifted: boolean;
 }
 
 /**
@@ -43,7 +44,7 @@ export class LaterChanges {
 	/** Copies the changes to temporary tables of the running transaction. Returns undefined if they cannot be read. */
 	static async read(
 		client: pg.ClientBase,
-		warn: LaterChangesContext["warn"],
+		warn: (message: string) => void,
 	): Promise<LaterChanges | undefined> {
 		await client.query("savepoint later_changes");
 		try {
@@ -77,37 +78,45 @@ export class LaterChanges {
 
 	/** Returns the deletions that the backup lacks. One that started just before the snapshot may have been unfinished. */
 	async #deletions(createdAt: string): Promise<Deletion[]> {
-		const { rows } = await this.#client.query<Deletion>(
-			`select d.id, external_id, attribute_id, from_at, to_at, d.created_at, is_whole, number,
-				coalesce(shifted_at > $1, false) as is_shifted
-			from later_deletions d join sensors s on s.id = d.sensor_row_id
-			where d.created_at > $1::timestamptz - interval '1 hour' and not exists (select from sample_edits where id = d.id)
-			union all
-			select null, external_id, null, 'epoch', $2, j.at, true, null, false
-			from later j join sensors s on s.id::text = j.subject_id where j.source = 'sensors' and is_deleted and state is null
-			order by number`,
-			[createdAt, new Date(FOR_EVER)],
+		const client = this.#client;
+		const { rows } = await client.query<Edit & Pick<Deletion, "is_whole">>(
+			`select d.* from later_edits d join sensors s on s.id = d.sensor_row_id
+			where d.kind = 'delete' and d.undone_at is null and d.created_at > $1::timestamptz - interval '1 hour'
+				and not exists (select from sample_edits where id = d.id)
+			order by d.number`,
+			[createdAt],
 		);
-		return rows;
+		const deletions: Deletion[] = [];
+		for (const [sensorId, own] of Map.groupBy(rows, ({ sensor_id }) => sensor_id)) {
+			const later = await client.query<Edit>(
+				"select * from later_edits where sensor_id = $1 order by number desc",
+				[sensorId],
+			);
+			const restored = await listEdits(client, sensorId);
+			for (const edit of own) deletions.push({ ...edit, times: timesInBackup(edit, later.rows, restored) });
+		}
+		const purged = await client.query<Omit<Deletion, "times">>(
+			`select null as id, external_id as sensor_id, null as attribute_id, j.at as created_at, true as is_whole
+			from later j join sensors s on s.id::text = j.subject_id where j.source = 'sensors' and is_deleted and state is null`,
+		);
+		return [...deletions, ...purged.rows.map((row) => ({ ...row, times: [{ from: 0, to: FOR_EVER }] }))];
 	}
 
-	async #repeat(deletion: Deletion, { obtain, warn }: LaterChangesContext): Promise<void> {
-		const { attribute_id: attributeId, external_id: sensorId, is_whole: isWhole } = deletion;
-		const [client, fromMs, toMs] = [this.#client, deletion.from_at.getTime(), deletion.to_at.getTime()];
-		if (deletion.is_shifted && (fromMs > 0 || toMs < FOR_EVER))
-			return warn(
-				`A deletion of samples of ${sensorId} is not repeated, because their times were shifted after the backup.`,
+	async #repeat(deletion: Deletion, { obtain }: LaterChangesContext): Promise<void> {
+		const { attribute_id: attributeId, is_whole: isWhole, sensor_id: sensorId } = deletion;
+		const client = this.#client;
+		for (const [index, { from: fromMs, to: toMs }] of deletion.times.entries()) {
+			const { id } = await removeSamples(
+				{ client, obtain, sensorId, now: Date.now() },
+				{ sensorId, attributeId, fromMs, toMs, isWhole, actorId: null },
 			);
-		const { id } = await removeSamples(
-			{ client, obtain, sensorId, now: Date.now() },
-			{ sensorId, attributeId, fromMs, toMs, isWhole, actorId: null },
-		);
-		// The server purges the samples when it starts. The edit keeps its id, by which the next restore recognises it.
-		await client.query("update removals set purge_at = 'epoch' where id = $1", [id]);
-		await client.query(
-			"update sample_edits set id = coalesce($2, id), created_at = $3, undo_until = 'epoch' where id = $1",
-			[id, deletion.id, deletion.created_at],
-		);
+			// The server purges the samples when it starts. The first edit keeps the id, by which the next restore recognises it.
+			await client.query("update removals set purge_at = 'epoch' where id = $1", [id]);
+			await client.query(
+				"update sample_edits set id = coalesce($2, id), created_at = $3, undo_until = 'epoch' where id = $1",
+				[id, index === 0 ? deletion.id : null, deletion.created_at],
+			);
+		}
 		if (isWhole)
 			await client.query(
 				"update sensors set removed_at = 'epoch', status = 'offline' where external_id = $1",

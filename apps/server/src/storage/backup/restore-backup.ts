@@ -89,14 +89,12 @@ export async function restoreBackup(
 		if (!replace && (await countUnknown(kysely, await local.list())) > 0)
 			throw new Error(`${dataDir} has stored files that the backup lacks. To delete them, add --replace.`);
 		const { createdAt } = manifest;
-		await later
-			?.apply({ createdAt, warn, obtain: ({ hash }) => blobs!.obtain(hash) })
-			.catch((cause: Error) => {
-				throw new Error(
-					`Failed to repeat the changes since the backup: ${cause.message}. To restore without them, add --exact.`,
-					{ cause },
-				);
-			});
+		await later?.apply({ createdAt, obtain: ({ hash }) => blobs!.obtain(hash) }).catch((cause: Error) => {
+			throw new Error(
+				`Failed to repeat the changes since the backup: ${cause.message}. To restore without them, add --exact.`,
+				{ cause },
+			);
+		});
 		// The identity is the target's, not the backup's: the original may still be in use, and then keeps its stores.
 		const [id, generation] = [replaced?.id ?? randomUUID(), Number(replaced?.generation ?? 0) + TAKEOVER];
 		const owner = (await sharedStorage?.marker())?.split(" ")[0] ?? id;
