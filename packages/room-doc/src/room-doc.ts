@@ -118,6 +118,11 @@ export class RoomDoc extends SyncedDoc<SharedRoom, EphemeralRoom & ProjectedRoom
 		);
 	}
 
+	/** Whether a change of this epoch deletes an annotation, whose text then remains in the history. */
+	deletesAnnotation(change: DocChange): boolean {
+		return this.deletesFrom(["annotations"], change);
+	}
+
 	/** Corrects the name in an annotation if it is by this author. A concurrent removal of the annotation prevails. */
 	renameAuthor(annotationId: string, { id, name }: Annotation["author"]): void {
 		const author = this.state.annotations[annotationId]?.author;

@@ -163,6 +163,11 @@ export class SyncedDoc<Stored extends object, Shown extends object> {
 		return this.#doc.growth;
 	}
 
+	/** The changes since the epoch started. */
+	get changes(): DocChange[] {
+		return this.#doc.changesSince([this.#doc.rootHash]);
+	}
+
 	/** Size of the epoch's first change, which approximates the size of a new epoch. */
 	get baseSize(): number {
 		return this.#doc.rootSize;
@@ -253,6 +258,11 @@ export class SyncedDoc<Stored extends object, Shown extends object> {
 	/** Returns the value at a path without validation, now or as of these heads. */
 	protected read(path: Path, heads?: readonly string[]): Json | undefined {
 		return this.#doc.read(path, heads);
+	}
+
+	/** Whether a change of this epoch deletes an entry of the map at a path. */
+	protected deletesFrom(path: Path, change: DocChange): boolean {
+		return this.#doc.deletesFrom(path, change);
 	}
 
 	/** Calls the callbacks of {@link onLeaderRecord}. */

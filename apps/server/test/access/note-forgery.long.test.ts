@@ -1,9 +1,11 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
+import { decodeChange } from "@automerge/automerge/slim";
 import type { Annotation } from "@sensocto/protocol";
 import { loadAutomerge, RoomDoc } from "@sensocto/room-doc";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import { splitParts } from "../../../../packages/room-doc/src/parts.ts";
+import { decodeFrame } from "../../../../packages/room-doc/src/sync/frame.ts";
 import { AUTH_REQUIRED, Caller } from "../harness/access-fixture.ts";
 import { openDocument, relay } from "../harness/open-document.ts";
 import { queryDatabase } from "../harness/query-database.ts";
@@ -151,4 +153,39 @@ it("erases a deleted account's notes from the document's history, and its files 
 			.map(({ length }) => length > 0),
 	).toEqual([false, true]);
 	expect(new RoomDoc({ session: "0".repeat(32), now: Date.now, saved: { snapshot } }).growth.changes).toBe(0);
+});
+
+/** Returns the texts of all annotations in the history that these frames carry. */
+function textsIn(frames: readonly Buffer[]): unknown[] {
+	const changes = frames.flatMap((bytes) => {
+		const { kind, parts } = decodeFrame(bytes)!;
+		return kind === "changes" ? parts : parts.slice(0, kind === "root" ? 1 : 0);
+	});
+	const writes = changes.flatMap((change) => decodeChange(change).ops).filter(({ key }) => key === "text");
+	return [...new Set(writes.map(({ value }) => value))].sort();
+}
+
+it("gives a later reader no text of a deleted note, and keeps the edits of a browser that was offline", async () => {
+	const remove = ({ id }: Annotation) => ann.ok("DELETE", `${room.path}/annotations/${id}`);
+	await post(ann, "lasting");
+	const inRoot = await post(ann, "in the first change of an epoch");
+	const offline = await open(guest, true);
+	offline.disconnect();
+	offline.doc.putAnnotation(note(guest, "Gil", "offline"), offline.signer);
+	const browser = await open(ann, true);
+
+	const own = note(ann, "Ann", "deleted in a browser");
+	browser.doc.putAnnotation(own, browser.signer);
+	browser.doc.removeAnnotation(own.id, browser.signer);
+	await expect.poll(() => browser.doc.unsaved).toBe(0);
+	expect(textsIn((await open(host)).frames)).toEqual([inRoot.data.text, "lasting"]);
+
+	await remove(inRoot);
+	for (let count = 0; count < 10; count++) await remove(await post(ann, `burst ${count}`));
+	expect(browser.doc.epoch).toBe(1);
+	const later = await Promise.all([open(host), open(guest)]);
+	for (const { doc, frames } of later) expect([doc.epoch, textsIn(frames)]).toEqual([2, ["lasting"]]);
+
+	const { doc } = await openDocument(guest, room.id, { signs: true }, offline.doc);
+	await expectNotes(doc, ["Ann: lasting", "Gil: offline"]);
 });

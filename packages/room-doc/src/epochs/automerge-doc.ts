@@ -104,6 +104,11 @@ export class AutomergeDoc {
 		return this.#mapAt(path) !== undefined;
 	}
 
+	/** Whether the map at a path has this id. */
+	isMapAt(path: Path, id: string): boolean {
+		return this.#mapAt(path) === id;
+	}
+
 	/**
 	 * Commits the {@link write} calls of `edit` as one change. Returns undefined if it wrote nothing.
 	 * @throws any error of `edit`

@@ -17,7 +17,7 @@ import {
 import type { Edit } from "./late-edits.ts";
 import { readChunks } from "./read-chunks.ts";
 import { type Accepted, type DocChange, type EpochTarget, epochTarget, take } from "./take-changes.ts";
-import { collectTombstones, tombstonesIn } from "./tombstones.ts";
+import { collectTombstones, deletionsIn, tombstonesIn } from "./tombstones.ts";
 import { editsSince, reapply } from "./unsaved-edits.ts";
 
 /** A stored document: its last snapshot and the later changes, in any order. */
@@ -137,6 +137,14 @@ export class EpochDoc {
 
 	hasMap(path: Path): boolean {
 		return this.#epochs.doc.hasMap(path);
+	}
+
+	/** Whether a change of this epoch deletes an entry of the map at a path. */
+	deletesFrom(path: Path, { bytes, hash }: DocChange): boolean {
+		// A root deletes nothing, and is slow to decode.
+		return (
+			hash !== this.rootHash && deletionsIn(bytes).some(({ map }) => this.#epochs.doc.isMapAt(path, map))
+		);
 	}
 
 	/** Discards earlier epochs. Peers that are more than one epoch behind must then replace their copies. */

@@ -12,10 +12,16 @@ const CHANGES_PER_STEP = 16;
 export const tombstoneOf = (key: string): string => digest(key, 10);
 
 /** Returns the tombstones of the keys that a change deletes. */
-export function tombstonesIn(change: Uint8Array): string[] {
+export const tombstonesIn = (change: Uint8Array): string[] =>
+	deletionsIn(change).map(({ key }) => tombstoneOf(key));
+
+/** Returns the keys that a change deletes, each with the id of its map. */
+export function deletionsIn(change: Uint8Array): { key: string; map: string }[] {
 	try {
 		const { ops } = A.decodeChange(change);
-		return ops.flatMap(({ action, key }) => (action === "del" && key !== undefined ? tombstoneOf(key) : []));
+		return ops.flatMap(({ action, key, obj }) =>
+			action === "del" && key !== undefined ? { key, map: obj } : [],
+		);
 	} catch {
 		// Automerge cannot decode some huge numbers that it has written. Such a change must not block the next epoch.
 		return [];

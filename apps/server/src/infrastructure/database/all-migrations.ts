@@ -145,6 +145,7 @@ import { sessionTargetsMigration } from "./migrations/0930-session-targets.ts";
 import { wearersMigration } from "./migrations/0940-wearers.ts";
 import { secondFactorJournalMigration } from "./migrations/0945-second-factor-journal.ts";
 import { roomFileJournalMigration } from "./migrations/0960-room-file-journal.ts";
+import { deletedAnnotationsMigration } from "./migrations/0961-deleted-annotations.ts";
 import { linkIssuersMigration } from "./migrations/0970-link-issuers.ts";
 
 /** Migrations by name. */
@@ -306,5 +307,6 @@ export const MIGRATIONS: Migrations = {
 	"0940-wearers": { ...wearersMigration, isCompatible: true },
 	"0945-second-factor-journal": { ...secondFactorJournalMigration, isCompatible: true },
 	"0960-room-file-journal": { ...roomFileJournalMigration, isCompatible: true },
+	"0961-deleted-annotations": { ...deletedAnnotationsMigration, isCompatible: true },
 	"0970-link-issuers": { ...linkIssuersMigration, isCompatible: true },
 };

@@ -5,6 +5,7 @@ import type { Clock, Scope } from "@sensocto/supervision";
 import type { Fence } from "../../infrastructure/cluster/owners.ts";
 import type { Retries } from "../../infrastructure/retries.ts";
 import type { SerialQueue } from "../../infrastructure/serial-queue.ts";
+import { yieldIfBusy } from "../../infrastructure/time-slice.ts";
 import type { DocumentProjector } from "./document-projector.ts";
 import type { DocumentSaver } from "./document-saver.ts";
 import type { DocumentStore } from "./document-store.ts";
@@ -18,7 +19,7 @@ import type { TableMirror } from "./table-mirror.ts";
  */
 const EPOCH = { changes: 2_000, bytes: 64_000, afterMs: 60_000, pauseMs: 3_000 } as const;
 
-/** Shortest time between an epoch's start and one that a client forces by naming a sensor, in ms. */
+/** Shortest time between an epoch's start and one that a client forces by naming a sensor or by connecting, in ms. */
 const PURGE_GAP_MS = 1_000;
 
 /** A failed step is repeated rarely, because each attempt can pause editing. */
@@ -43,17 +44,45 @@ export interface CompactorContext {
 	readonly isLeader: () => boolean;
 }
 
-/** Discards the history of one open document: when it has grown, after an erasure, and to end a quarantine. */
+/**
+ * Discards the history of one open document: when it has grown, after an erasure, and to end a quarantine.
+ *
+ * The deletion of an annotation makes an epoch due, and a new reader waits for that epoch. The connected readers already
+ * have the text, so a burst of deletions costs no epoch for each.
+ */
 export class DocumentCompactor {
 	readonly #roomId: string;
 	readonly #doc: RoomDoc;
 	readonly #context: CompactorContext;
 	#epochBeganAt = Number.NEGATIVE_INFINITY;
+	/** Whether the epoch has deleted an annotation. The next one then makes every copy discard the earlier epochs. */
+	#hasDeletions = false;
+	/** Admit the readers that wait for the next epoch. */
+	readonly #readers: (() => void)[] = [];
 
 	constructor(roomId: string, doc: RoomDoc, context: CompactorContext) {
 		this.#roomId = roomId;
 		this.#doc = doc;
 		this.#context = context;
+	}
+
+	/** Looks for deleted annotations in the stored changes, and from then on in the new ones. */
+	async watchDeletions(): Promise<void> {
+		const doc = this.#doc;
+		if (!this.#context.isLeader()) return;
+		doc.onChanges((changes) => {
+			this.#hasDeletions ||= changes.some((change) => doc.deletesAnnotation(change));
+		});
+		for (const change of doc.changes) {
+			await yieldIfBusy();
+			this.#hasDeletions ||= doc.deletesAnnotation(change);
+		}
+	}
+
+	/** Calls `admit` as soon as the history contains no annotation that has been deleted by now. Only the leader waits. */
+	afterDeletions(admit: () => void): void {
+		if (!this.#hasDeletions || !this.#context.isLeader()) admit();
+		else if (this.#readers.push(admit) === 1) this.purgeSoon();
 	}
 
 	/** Closes the epoch, or stores a snapshot, if one of them is due. */
@@ -66,11 +95,11 @@ export class DocumentCompactor {
 		});
 	}
 
-	/** Ends a quarantine with a new epoch, if this server is the leader. */
+	/** Starts the epoch that a quarantine or a reader waits for, if this server is the leader. */
 	purge(): Promise<void> {
 		const { isLeader, quarantine } = this.#context;
 		return this.#maintain("purge", async () => {
-			if (isLeader() && quarantine.isActive) await this.#closeEpoch(false);
+			if (isLeader() && (quarantine.isActive || this.#readers.length > 0)) await this.#closeEpoch(false);
 		});
 	}
 
@@ -98,7 +127,8 @@ export class DocumentCompactor {
 		const { clock, isLeader } = this.#context;
 		const { changes, bytes } = this.#doc.growth;
 		const isGrown = (changes >= EPOCH.changes || bytes >= EPOCH.bytes) && bytes >= this.#doc.baseSize;
-		return isLeader() && isGrown && clock.monotonic() - this.#epochBeganAt >= EPOCH.afterMs;
+		const isOld = clock.monotonic() - this.#epochBeganAt >= EPOCH.afterMs;
+		return isLeader() && (isGrown || this.#hasDeletions) && isOld;
 	}
 
 	/** Runs a step that may close an epoch. */
@@ -126,7 +156,8 @@ export class DocumentCompactor {
 		await nextTurn();
 		const isPurge = quarantine.isActive;
 		if (isPurge && !(await mirror.moveOutSensorAnnotations())) return;
-		const root = await doc.prepareRoot(nextTurn, forgetsEarlier);
+		const earlierReaders = this.#readers.length;
+		const root = await doc.prepareRoot(nextTurn, forgetsEarlier || this.#hasDeletions);
 		if (!(await store.beginEpoch(this.#roomId, root, fence))) {
 			const error = new Error("another server has already started the next epoch of this document");
 			// A retry cannot help. The next worker loads that epoch.
@@ -134,10 +165,14 @@ export class DocumentCompactor {
 			throw error;
 		}
 		projector.publishRoots([...doc.roots, root.bytes]);
+		// A deletion that the root lacks is rebased, and so sets this again.
+		this.#hasDeletions = false;
 		if (isPurge) quarantine.end(() => doc.closeEpoch(root));
 		else doc.closeEpoch(root);
 		store.activity.epochs++;
 		this.#epochBeganAt = clock.monotonic();
+		for (const admit of this.#readers.splice(0, this.#hasDeletions ? earlierReaders : Infinity)) admit();
+		if (this.#readers.length > 0) this.purgeSoon();
 		await saver.settled;
 		// `beat` serialises and frees the closed epoch, which takes as long as creating a snapshot.
 		doc.beat();

@@ -13,11 +13,15 @@ export interface DocumentLinksContext {
 	readonly publish: (message: DocumentMessage) => void;
 	/** Calls `deliver`, which sends a frame, if and when the frame may be sent. */
 	readonly send: (deliver: () => void, isReadOnlyPeer: boolean) => void;
+	/** Calls `open` when a new reader may get the document's history. */
+	readonly admit: (writer: DocumentWriter, open: () => void) => void;
 	/** Applies the allowed changes of a frame. Returns false if the frame is malformed. */
 	readonly apply: (link: Link, writer: DocumentWriter, frame: Uint8Array) => Promise<boolean>;
 	/** Settles when the frames that have been received so far are applied. */
 	readonly applied: () => Promise<unknown>;
 }
+
+type ConnectCall = DocumentCall & { kind: "connect" };
 
 interface Peer {
 	readonly link: Link;
@@ -31,6 +35,8 @@ export class DocumentLinks {
 	readonly #doc: RoomDoc;
 	readonly #context: DocumentLinksContext;
 	readonly #links = new Map<string, Peer>();
+	/** The links that are not admitted yet. Their frames are dropped, and the sync protocol recovers them afterwards. */
+	readonly #waiting = new Map<string, ConnectCall>();
 	/** Assigns direct connections between browsers, so that they keep synchronising if this server goes down. */
 	readonly #ring = new PeerRing();
 
@@ -41,10 +47,18 @@ export class DocumentLinks {
 	}
 
 	get size(): number {
-		return this.#links.size;
+		return this.#links.size + this.#waiting.size;
 	}
 
-	connect({ access, link, meets, writer }: DocumentCall & { kind: "connect" }): void {
+	connect(call: ConnectCall): void {
+		this.#waiting.set(call.link, call);
+		this.#context.admit(call.writer, () => {
+			if (this.#waiting.get(call.link) === call) this.#open(call);
+		});
+	}
+
+	#open({ access, link, meets, writer }: ConnectCall): void {
+		this.#waiting.delete(link);
 		const { clock, publish, send } = this.#context;
 		const deliver = (bytes: Uint8Array) => {
 			this.logFrame("send", link, bytes.length);
@@ -79,11 +93,12 @@ export class DocumentLinks {
 		// The peer's last frames may still be queued.
 		void this.#context.applied().then(() => peer?.link.close());
 		this.#links.delete(name);
+		this.#waiting.delete(name);
 		this.#introduce(this.#ring.leave(name));
 	}
 
 	disconnectAll(): void {
-		for (const link of [...this.#links.keys()]) this.disconnect(link);
+		for (const link of [...this.#links.keys(), ...this.#waiting.keys()]) this.disconnect(link);
 		this.#context.publish({ kind: "ended" });
 	}
 

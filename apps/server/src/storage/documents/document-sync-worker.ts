@@ -152,6 +152,7 @@ export class DocumentSyncWorker implements Worker {
 			scope,
 			store,
 		});
+		await this.#compactor.watchDeletions();
 		this.#guard = new DocumentGuard(
 			this.#doc,
 			tables.annotationRights(this.#roomId),
@@ -162,6 +163,7 @@ export class DocumentSyncWorker implements Worker {
 			log,
 			publish: (message) => this.#publish(message),
 			send: (...frame) => this.#send(...frame),
+			admit: (...reader) => this.#admit(...reader),
 			apply: (...frame) => this.#applyInOrder(...frame),
 			applied: () => this.#frames.settled,
 		});
@@ -319,9 +321,6 @@ export class DocumentSyncWorker implements Worker {
 				return this.#presence.show(isShared ? call.people : []);
 			}
 			case "connect":
-				// A new reader must not get a sensor that was withdrawn a moment ago.
-				this.#projector.project();
-				if (call.writer.kind === "peer") this.#projector.publishRoots(doc.roots);
 				return this.#links.connect({ ...call, access: isReadOnly ? "read" : call.access });
 			case "receive":
 				return this.#links.receive(call.link, call.frame);
@@ -336,6 +335,15 @@ export class DocumentSyncWorker implements Worker {
 			case "end":
 				return this.#scope.done();
 		}
+	}
+
+	/** A new reader must not get an annotation that was deleted, or a sensor that was withdrawn, a moment ago. */
+	#admit(writer: DocumentWriter, open: () => void): void {
+		this.#compactor.afterDeletions(() => {
+			this.#projector.project();
+			if (writer.kind === "peer") this.#projector.publishRoots(this.#doc.roots);
+			open();
+		});
 	}
 
 	/** Batches a peer's changes, so that each changed list or annotation is published once. */

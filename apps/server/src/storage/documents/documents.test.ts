@@ -7,11 +7,12 @@ import { type Annotation, documentTopic } from "@sensocto/protocol";
 import { loadAutomerge, RoomDoc } from "@sensocto/room-doc";
 import { type Clock, Ref, Supervisor, systemClock } from "@sensocto/supervision";
 import { FakeClock, waitUntil } from "@sensocto/testkit";
-import { sql } from "kysely";
+import { type Kysely, sql } from "kysely";
 import { pino } from "pino";
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished } from "vitest";
 import { LocalBus } from "../../infrastructure/cluster/local-bus.ts";
 import { LocalOwners } from "../../infrastructure/cluster/local-owners.ts";
+import { deletedAnnotationsMigration } from "../../infrastructure/database/migrations/0961-deleted-annotations.ts";
 import {
 	startTemporaryDatabase,
 	type TemporaryDatabase,
@@ -318,6 +319,63 @@ it("closes a due epoch once the database is back, without blocking calls", async
 	});
 	expect(await server.notes()).toHaveLength(8);
 	await server.stop();
+});
+
+it("makes a reader wait for an epoch without a deleted annotation, also after a restart and an outage", async () => {
+	const before = await start();
+	for (const id of ["a", "b"]) await before.note(id);
+	await before.call({ kind: "remove annotation", id: "a" });
+	await before.stop();
+	const clock = new FakeClock();
+	const server = await start(clock);
+	await server.notes();
+	isAway = true;
+	const reader = await server.join();
+	await waitUntil(async () => {
+		await clock.advance(1_000);
+		return server.retries.view().warning?.startsWith("purge") === true;
+	});
+	expect(reader.state.annotations).toEqual({});
+	isAway = false;
+	await waitUntil(async () => {
+		await clock.advance(10_000);
+		return reader.isCurrent;
+	});
+	expect([Object.keys(reader.state.annotations), reader.epoch, reader.roots.length]).toEqual([["b"], 1, 1]);
+	await server.stop();
+});
+
+it("discards deleted annotations without a new reader, at most once a minute", async () => {
+	const clock = new FakeClock();
+	const server = await start(clock);
+	const peer = await server.join();
+	const addAndRemove = async (id: string): Promise<void> => {
+		await server.note(id);
+		await server.call({ kind: "remove annotation", id });
+	};
+	await addAndRemove("a");
+	await clock.advance(10_000);
+	await waitUntil(() => peer.epoch === 1);
+	await addAndRemove("b");
+	await clock.advance(50_000);
+	expect(server.store.activity.epochs).toBe(1);
+	await waitUntil(async () => {
+		await clock.advance(10_000);
+		return peer.epoch === 2;
+	});
+	expect(peer.roots).toHaveLength(1);
+	await server.stop();
+});
+
+it("queues the stored histories with deleted annotations for erasure in the migration", async () => {
+	const { kysely } = temporary.database;
+	for (const id of [roomId, otherId])
+		await sql`insert into room_docs (room_id, doc_id, epoch) values (${id}, ${id}, 1)`.execute(kysely);
+	await sql`insert into removed_annotations values (${roomId}, ${randomUUID()})`.execute(kysely);
+	await deletedAnnotationsMigration.up(kysely as Kysely<unknown>);
+	expect(await kysely.selectFrom("erasures").select(["kind", "subject_ids"]).execute()).toEqual([
+		{ kind: "document history", subject_ids: [roomId] },
+	]);
 });
 
 it("reports a failure to forget a document's history, so that the erasure is repeated", async () => {

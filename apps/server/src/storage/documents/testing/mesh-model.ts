@@ -10,10 +10,13 @@ const ACTIONS = [
 	...["compact", "erase", "erase", "back up", "restore", "move", "share"],
 ] as const;
 
-/** Makes the history large enough for the home server to start an epoch at its next heartbeat. */
+/**
+ * Makes the history large enough for the home server to start an epoch at its next heartbeat. A deleted annotation would
+ * also discard the earlier epochs, so it uses an item.
+ */
 export async function inflate(home: SimulatedServer, id: string): Promise<void> {
-	await home.note(id, randomBytes(70_000).toString("base64"));
-	await home.remove(id);
+	await home.addItem(id, randomBytes(70_000).toString("base64"));
+	await home.call({ kind: "change list", change: { list: "media", put: [], remove: [id], by: null } });
 }
 
 /** Disturbs a simulated room at random, and tracks which annotations and items must exist after it has healed. */

@@ -202,18 +202,19 @@ export class SimulatedServer {
 	}
 
 	/** Adds an annotation with this id. Resolves to whether the server acknowledged it before it was killed. */
-	async note(id: string, text = id): Promise<boolean> {
+	async note(id: string): Promise<boolean> {
 		const { node } = this.run;
 		const author = { id: this.personId, name: "Ada" };
 		const created_at = "2026-01-01T00:00:00.000Z";
-		const note: Annotation = { id, type: "note", at: 0, data: { text }, sensor_id: null, author, created_at };
+		const data = { text: id };
+		const note: Annotation = { id, type: "note", at: 0, data, sensor_id: null, author, created_at };
 		await this.call({ kind: "put annotations", annotations: [note] });
 		return !node.isDead;
 	}
 
 	/** Appends an item with this id to the media playlist. */
-	async addItem(id: string): Promise<void> {
-		const item = { id, kind: "audio", source: "/a.mp3", title: id, duration_ms: null, start_ms: 0 } as const;
+	async addItem(id: string, title = id): Promise<void> {
+		const item = { id, kind: "audio", source: "/a.mp3", title, duration_ms: null, start_ms: 0 } as const;
 		await this.call({ kind: "change list", change: { list: "media", put: [item], remove: [], by: null } });
 	}
 
