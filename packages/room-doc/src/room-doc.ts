@@ -8,6 +8,7 @@ import type {
 } from "@sensocto/protocol";
 import { proofOfRemoval, proofOfWriting, type Signer } from "./annotation-proof.ts";
 import { keysOfNewMaps, writesText } from "./epochs/automerge-doc.ts";
+import type { Edit } from "./epochs/late-edits.ts";
 import type { DocChange } from "./epochs/take-changes.ts";
 import { LostWork } from "./lost-work.ts";
 import { isAnnotation, ROOM_MODEL } from "./room-model.ts";
@@ -84,6 +85,12 @@ export class RoomDoc extends SyncedDoc<SharedRoom, EphemeralRoom & ProjectedRoom
 		if (this.findLostEdits === undefined) return;
 		this.#lostWork.keepDeleted(annotationId);
 		this.announceRecord();
+	}
+
+	/** Only adding a missing annotation and removing one are safe. Writing an existing one could undo its deletion. */
+	protected override isSafeToRepeat({ path, value }: Edit): boolean {
+		if (path[0] !== "annotations" || path.length !== 2) return false;
+		return this.read(path) === undefined || !isAnnotation(value);
 	}
 
 	#onRemoteChange(path: Path, value: Json | undefined): void {

@@ -78,6 +78,7 @@ const SESSION = /^[0-9a-f]{32}$/;
  * - Reopening the stored snapshot and changes yields the same document.
  * - A rejected write changes nothing.
  * - A copy that cannot merge with the leader's document takes the leader's content, and applies its unsaved edits again.
+ *   It does so under a new actor id, so a peer that has used its id cannot block it.
  */
 export class SyncedDoc<Stored extends object, Shown extends object> {
 	readonly #model: DocModel<Stored, Shown>;
@@ -131,7 +132,7 @@ export class SyncedDoc<Stored extends object, Shown extends object> {
 				this.#leader.announce(heads);
 				this.#saves.emit();
 			},
-			recover: (from) => this.#recoveries.start(from, false),
+			recover: (from, isForced = false) => this.#recoveries.start(from, isForced),
 			get projection() {
 				return self.#projection;
 			},
@@ -265,6 +266,11 @@ export class SyncedDoc<Stored extends object, Shown extends object> {
 		return this.#doc.deletesFrom(path, change);
 	}
 
+	/** Whether an edit can be applied to a new epoch that may already include it, without undoing a later edit. */
+	protected isSafeToRepeat(_edit: Edit): boolean {
+		return false;
+	}
+
 	/** Calls the callbacks of {@link onLeaderRecord}. */
 	protected announceRecord(): void {
 		this.#records.emit();
@@ -353,6 +359,7 @@ export class SyncedDoc<Stored extends object, Shown extends object> {
 		const self = this;
 		const link = new DocLink(this.#host, send, access, mayShow, isAuthorisedRoot);
 		this.#links.add(link);
+		this.#recoveries.resume(link);
 		link.beat();
 		for (const message of this.#values.messages) link.sendEphemeral(message);
 		return {
@@ -438,7 +445,9 @@ export class SyncedDoc<Stored extends object, Shown extends object> {
 	}
 
 	#begin(root: EpochRoot, origin: Origin, from?: DocLink): void {
+		const doubtful = this.#leader.hasOwnEdits ? this.#doc.doubtfulEdits(root, this.#leader.saved) : [];
 		const changes = this.#doc.begin(root);
+		changes.push(...this.#doc.reapply(doubtful.filter((edit) => this.isSafeToRepeat(edit))));
 		this.#leader.reset();
 		this.#savedHeads = [];
 		for (const link of this.#links) {

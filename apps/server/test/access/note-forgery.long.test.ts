@@ -189,3 +189,29 @@ it("gives a later reader no text of a deleted note, and keeps the edits of a bro
 	const { doc } = await openDocument(guest, room.id, { signs: true }, offline.doc);
 	await expectNotes(doc, ["Ann: lasting", "Gil: offline"]);
 });
+
+it.each([
+	["in the same epoch", 0],
+	["before an epoch starts", 1],
+])("saves a tab's offline edits although another member has used its session id %s", async (_, epochs) => {
+	const session = crypto.randomUUID().replaceAll("-", "");
+	const openAs = (caller: Caller, doc = new RoomDoc({ session, now: Date.now })) =>
+		openDocument(caller, room.id, { signs: true }, doc);
+	const [regretted, other] = [await post(ann, "regretted"), await post(host, "other")];
+	const tab = await openAs(ann);
+	tab.disconnect();
+	tab.doc.putAnnotation(note(ann, "Ann", "offline"), tab.signer);
+	tab.doc.removeAnnotation(regretted.id, tab.signer);
+
+	const forger = await openAs(guest);
+	for (const text of ["first", "second"]) forger.doc.putAnnotation(note(guest, "Gil", text), forger.signer);
+	await expect.poll(() => forger.doc.unsaved).toBe(0);
+	if (epochs > 0) await host.ok("DELETE", `${room.path}/annotations/${other.id}`);
+	const others = ["Gil: first", "Gil: second", ...(epochs > 0 ? [] : ["Host: other"])];
+
+	await openAs(ann, tab.doc);
+	await expect.poll(() => [tab.doc.epoch, tab.doc.unsaved], { timeout: 20_000 }).toEqual([epochs, 0]);
+	await expectNotes(tab.doc, ["Ann: offline", ...others]);
+	tab.doc.putAnnotation(note(ann, "Ann", "online"), tab.signer);
+	await expectNotes(tab.doc, ["Ann: offline", "Ann: online", ...others]);
+});

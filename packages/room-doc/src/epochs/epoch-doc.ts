@@ -273,10 +273,29 @@ export class EpochDoc {
 		this.#actor = other.#actor;
 		this.#epochs = other.#epochs;
 		this.#growth = other.#growth;
-		if (edits.length === 0) return;
+		this.reapply(edits);
+	}
+
+	/** Applies edits of another history, except those that the document has, and those to deleted entries. */
+	reapply(edits: readonly Edit[]): DocChange[] {
+		if (edits.length === 0) return [];
 		const { doc, root } = this.#epochs;
 		const made = reapply(doc, edits, new Set(this.contents.tombstones));
-		this.#countGrowth(made.map((change) => ({ epoch: root.epoch, ...change })));
+		return this.#countGrowth(made.map((change) => ({ epoch: root.epoch, ...change })));
+	}
+
+	/**
+	 * Returns the unsaved edits if the next root may lack some, although it counts them as included and so prevents their
+	 * rebasing. It counts changes by their actor ids, which another peer can have used.
+	 *
+	 * @param saved Heads up to which the leader has stored everything.
+	 */
+	doubtfulEdits({ base, seen, tombstones }: EpochRoot, saved: readonly string[]): Edit[] {
+		if (tombstones === undefined || this.contains(base)) return [];
+		const { doc } = this.#epochs;
+		const heads = this.#known([...saved, ...base]);
+		const isCounted = doc.changesSince(heads).some(({ actor, seq }) => seq <= (seen[actor] ?? 0));
+		return isCounted ? editsSince(doc, heads) : [];
 	}
 
 	/** Frees the document's memory. It cannot be used afterwards. */

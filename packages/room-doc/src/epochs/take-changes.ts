@@ -17,9 +17,9 @@ export interface Accepted {
 	readonly changes: DocChange[];
 	/**
 	 * Why the remaining changes were skipped: `gap` if parents were missing or too many arrived at once, `unsound` if
-	 * invalid.
+	 * invalid, `conflict` if a trusted change has the actor and the sequence number of another one.
 	 */
-	readonly problem?: "gap" | "unsound";
+	readonly problem?: "gap" | "unsound" | "conflict";
 }
 
 /** An epoch's document with its validator for incoming changes. */
@@ -62,10 +62,15 @@ function takeTrusted(into: EpochTarget, received: readonly Uint8Array[]): Accept
 				decoded.push(change);
 			} else hasGap = true;
 		}
+	} catch {
+		// Automerge throws for malformed input.
+		return { changes: [], problem: "unsound" };
+	}
+	try {
 		doc.apply([...fresh.values()], decoded);
 	} catch {
-		// Automerge throws, and applies nothing, if a change is malformed or conflicts with the document.
-		return { changes: [], problem: "unsound" };
+		// Automerge has applied nothing.
+		return { changes: [], problem: "conflict" };
 	}
 	const changes = Array.from(fresh, ([hash, bytes]) => ({ epoch, hash, bytes }));
 	return { changes, ...(hasGap && { problem: "gap" }) };

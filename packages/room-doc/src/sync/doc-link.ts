@@ -60,7 +60,7 @@ export interface LinkHost {
 	/** Records that the leader has stored everything up to these heads. */
 	leaderSaved(heads: readonly string[]): void;
 	/** Attaches the link to a new document, which will replace this one. Returns false if that is impossible. */
-	recover(from: DocLink): boolean;
+	recover(from: DocLink, isForced?: boolean): boolean;
 	project(projection: Projection, from: DocLink): void;
 	show(message: EphemeralMessage, from: DocLink): void;
 	report(problem: SyncProblem): void;
@@ -374,6 +374,8 @@ export class DocLink {
 	#takeChanges({ parts }: Frame): void {
 		if (this.access === "read") return;
 		const accepted = this.#host.doc.accept(parts, this.#isTrusted);
+		// Another peer has written under the actor id of one of the local changes, and has reached the leader first.
+		if (accepted.problem === "conflict" && this.#host.recover(this, true)) return;
 		const hashes = accepted.changes.map(({ hash }) => hash);
 		if (this.#peerHeads.length > 0) this.#peerHeads = [...this.#peerHeads, ...hashes].slice(-MAX_PEER_HEADS);
 		this.#forward(accepted, this);
@@ -398,7 +400,7 @@ export class DocLink {
 	#forward({ changes, problem }: Accepted, from?: DocLink): void {
 		this.#host.grown(changes, from);
 		if (problem === "gap") this.#requestMissing();
-		if (problem === "unsound") throw new Unreadable();
+		else if (problem !== undefined) throw new Unreadable();
 	}
 
 	/** The leader's changes are not validated, because it could start an epoch with any content anyway. */

@@ -22,6 +22,8 @@ export class Recoveries {
 	#count = 0;
 	/** Whether a recovery has been forced since the last heartbeat. */
 	#hasForced = false;
+	/** Whether a forced recovery has lost its link. */
+	#isInterrupted = false;
 
 	constructor(context: RecoveriesContext) {
 		this.#context = context;
@@ -39,6 +41,16 @@ export class Recoveries {
 		this.#running.set(link, recovery);
 		link.attach(recovery);
 		return true;
+	}
+
+	/**
+	 * Starts an interrupted forced recovery again on a new link to the leader. The leader closes a link that sends it a
+	 * conflicting change, so the new one must send none.
+	 */
+	resume(link: DocLink): void {
+		if (link.access !== "lead" || !this.#isInterrupted) return;
+		this.#isInterrupted = false;
+		this.start(link, true);
 	}
 
 	/**
@@ -82,7 +94,9 @@ export class Recoveries {
 
 	/** Discards the recovery of a closed link, if it has one. */
 	discard(link: DocLink): void {
-		this.#running.get(link)?.doc.free();
+		const recovery = this.#running.get(link);
+		this.#isInterrupted ||= recovery?.isForced === true;
+		recovery?.doc.free();
 		this.#running.delete(link);
 	}
 
