@@ -14,7 +14,7 @@ export type {
 export type { Access, SyncProblem } from "./sync/doc-link.ts";
 export { splitFrame } from "./sync/doc-link.ts";
 export type { LeaderRecord } from "./sync/leader-progress.ts";
-export { syncOverChannel } from "./sync/sync-over-channel.ts";
+export { PEER_GRACE_MS, syncOverChannel } from "./sync/sync-over-channel.ts";
 export type { DocOptions, Link } from "./synced-doc.ts";
 export { differences } from "./values/differences.ts";
 export type { Json, JsonMap, Path } from "./values/json.ts";

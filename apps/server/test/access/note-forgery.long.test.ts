@@ -2,11 +2,11 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 import { decodeChange } from "@automerge/automerge/slim";
 import type { Annotation } from "@sensocto/protocol";
-import { loadAutomerge, RoomDoc } from "@sensocto/room-doc";
+import { loadAutomerge, PEER_GRACE_MS, RoomDoc } from "@sensocto/room-doc";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import { splitParts } from "../../../../packages/room-doc/src/parts.ts";
 import { decodeFrame } from "../../../../packages/room-doc/src/sync/frame.ts";
-import { AUTH_REQUIRED, Caller } from "../harness/access-fixture.ts";
+import { AUTH_REQUIRED, Caller, push } from "../harness/access-fixture.ts";
 import { openDocument, relay } from "../harness/open-document.ts";
 import { queryDatabase } from "../harness/query-database.ts";
 import { TestServer } from "../launch-server.ts";
@@ -214,4 +214,28 @@ it.each([
 	await expectNotes(tab.doc, ["Ann: offline", ...others]);
 	tab.doc.putAnnotation(note(ann, "Ann", "online"), tab.signer);
 	await expectNotes(tab.doc, ["Ann: offline", "Ann: online", ...others]);
+});
+
+it.each([
+	["signs out", "open"],
+	["signs out", "closed"],
+	["is removed", "open"],
+	["is removed", "closed"],
+])("makes browsers disconnect from a member who %s, with their socket %s", async (cause, state) => {
+	const leaving = await Caller.user(server, "Lea");
+	const { id, path: roomPath } = await host.room(leaving);
+	const [staying, socket] = [await host.socket(), await leaving.socket()];
+	const payloads = (name: string): unknown[] =>
+		staying.received.all.filter(({ event }) => event === name).map(({ payload }) => payload);
+	for (const each of [staying, socket]) await push(each, `doc:${id}`, "phx_join", { meets: true });
+	const { payload } = await socket.received.next(({ event }) => event === "neighbours", "neighbours");
+	const { page } = payload as { page: string };
+	if (state === "closed") await socket.close();
+	await expect.poll(() => payloads("neighbours")).toHaveLength(state === "closed" ? 3 : 2);
+	expect(payloads("revoked")).toEqual([]);
+
+	if (cause === "signs out") await leaving.ok("POST", "/api/auth/leave");
+	else await host.ok("DELETE", `${roomPath}/members/${leaving.id}`);
+	await expect.poll(() => payloads("revoked")[0], { timeout: PEER_GRACE_MS / 2 }).toEqual({ page });
+	await staying.close();
 });

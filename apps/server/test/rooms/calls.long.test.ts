@@ -2,6 +2,7 @@ import { createHmac } from "node:crypto";
 import { CALL_LIMITS, LOBBY_ROOM_ID } from "@sensocto/protocol";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { readConfig } from "../../src/config.ts";
+import { RECONNECT_MS } from "../../src/domain/calls/call-server.ts";
 import { AUTH_REQUIRED, Caller } from "../harness/access-fixture.ts";
 import { CallClient } from "../harness/call-client.ts";
 import { TestServer } from "../launch-server.ts";
@@ -91,6 +92,20 @@ it.each([
 	await client.next("phx_error");
 	await expect(client.join()).rejects.toThrow();
 });
+
+it.each(["open", "closed"])(
+	"gives a participant who signs out no time to reconnect, with their socket %s",
+	async (state) => {
+		const leaving = await Caller.user(server, "Lea");
+		const { id } = await host.room(leaving);
+		const [staying, client] = [await CallClient.join(host, id), await CallClient.join(leaving, id)];
+		const connected = () => staying.state.people.map((person) => person.connected);
+		if (state === "closed") await client.socket.close();
+		await expect.poll(connected).toEqual([true, state === "open"]);
+		await leaving.ok("POST", "/api/auth/leave");
+		await expect.poll(connected, { timeout: RECONNECT_MS / 2 }).toEqual([true]);
+	},
+);
 
 it("lets only hosts mute others", async () => {
 	const { id } = await host.room(ann);

@@ -1,5 +1,11 @@
 import { fromBase64, toBase64 } from "@sensocto/protocol";
 
+/**
+ * Time for which a browser stays connected to a peer that the channel no longer lists, in ms. A server that is stopping
+ * or starting briefly lists no peers.
+ */
+export const PEER_GRACE_MS = 10_000;
+
 /** The subset of a Sensocto client channel that is needed to exchange frames. */
 export interface FrameChannel {
 	on(event: string, callback: (payload: unknown) => void): () => void;

@@ -98,5 +98,7 @@ export type DocumentMessage =
 	/** The link names of the peers to which this link's client should connect directly. */
 	| { readonly kind: "neighbours"; readonly link: string; readonly neighbours: readonly string[] }
 	| { readonly kind: "signal"; readonly link: string; readonly from: string; readonly signal: string }
+	/** The link's client has lost its access, so its direct peers must disconnect. Its channel publishes this. */
+	| { readonly kind: "revoked"; readonly link: string }
 	/** The named link, or every link, was closed. Clients must open a new one. */
 	| { readonly kind: "ended"; readonly link?: string };

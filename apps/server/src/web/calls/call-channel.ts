@@ -79,6 +79,11 @@ export class CallChannel implements Channel, CallListener {
 		this.#end();
 	}
 
+	/** Takes the client out of the call because its credential is invalid, also while it has time to reconnect. */
+	revoked(): void {
+		void this.#handle?.request({ kind: "leave" });
+	}
+
 	push(event: string, payload: object): void {
 		const userId = event === "call_state" ? this.#handle?.userId : undefined;
 		this.#socket.push(event, userId ? { ...payload, ...this.#context.calls.networkFor(userId) } : payload);

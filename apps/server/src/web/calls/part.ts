@@ -1,5 +1,6 @@
 import type { AccountsPart } from "../../accounts/part.ts";
 import { RecentNames } from "../../accounts/recent-names.ts";
+import { RECONNECT_MS } from "../../domain/calls/call-server.ts";
 import type { CallsPart } from "../../domain/calls/part.ts";
 import type { RoomsPart } from "../../domain/rooms/part.ts";
 import type { Base } from "../../part.ts";
@@ -49,7 +50,12 @@ export function callEndpointsPart(
 				const channels = byRoom.get(room!.id) ?? new Set();
 				byRoom.set(room!.id, channels.add(channel));
 				channel.endsBy(end);
-				return () => channels.delete(channel) && channels.size === 0 && byRoom.delete(room!.id);
+				const unwatch = accounts.whileValid(identity, () => channel.revoked());
+				return () => {
+					// The mesh connections outlast the channel.
+					clock.setTimeout(unwatch, RECONNECT_MS);
+					if (channels.delete(channel) && channels.size === 0) byRoom.delete(room!.id);
+				};
 			},
 		};
 	}

@@ -75,7 +75,15 @@ export class DocumentChannel implements Channel {
 	/** Closes the channel if the client's access level has changed, so that it has to rejoin. */
 	checkAccess(): void {
 		const { identity } = this.#socket.connection;
-		if (!may(identity, "see", this.#room) || accessOf(identity, this.#room) !== this.#access) this.#end();
+		if (may(identity, "see", this.#room) && accessOf(identity, this.#room) === this.#access) return;
+		this.revoked();
+		if (!this.#hasLeft) this.#end();
+	}
+
+	/** Makes the other browsers close their direct connections to this client, which outlast the channel. */
+	revoked(): void {
+		const { bus, link, meets } = this.#context;
+		if (meets) bus.publish(documentTopic(this.#room.id), { kind: "revoked", link } satisfies DocumentMessage);
 	}
 
 	receive({ event, payload }: Message): ChannelReply | null {
@@ -108,13 +116,14 @@ export class DocumentChannel implements Channel {
 	}
 
 	#onMessage(message: DocumentMessage): void {
-		const { link, stun } = this.#context;
+		const { link, meets, stun } = this.#context;
 		if (message.kind === "frame" && message.link === link)
 			this.#socket.push("frame", { frame: message.frame });
 		if (message.kind === "neighbours" && message.link === link)
 			this.#socket.push("neighbours", { page: link, neighbours: message.neighbours, stun });
 		if (message.kind === "signal" && message.link === link)
 			this.#socket.push("signal", { from: message.from, signal: message.signal });
+		if (message.kind === "revoked" && meets) this.#socket.push("revoked", { page: message.link });
 		if (message.kind === "ended" && (message.link ?? link) === link) this.#end();
 	}
 

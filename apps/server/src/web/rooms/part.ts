@@ -1,4 +1,5 @@
 import { isRecord, SensoctoError } from "@sensocto/protocol";
+import { PEER_GRACE_MS } from "@sensocto/room-doc";
 import type { AccountsPart } from "../../accounts/part.ts";
 import { RecentNames } from "../../accounts/recent-names.ts";
 import type { SessionsPart } from "../../domain/recordings/sessions/part.ts";
@@ -169,7 +170,15 @@ export function roomEndpointsPart(
 			joined: () => channel.joined(),
 			until: (end) => {
 				channel.endsBy(end);
-				return store.onChange((changed) => changed === room && channel.checkAccess());
+				const unsubscribe = store.onChange((changed) => changed === room && channel.checkAccess());
+				if (!meets) return unsubscribe;
+				const unwatch = accounts.whileValid(identity, () => channel.revoked());
+				// The direct connections outlast the channel.
+				return () =>
+					clock.setTimeout(() => {
+						unsubscribe();
+						unwatch();
+					}, PEER_GRACE_MS);
 			},
 		};
 	}

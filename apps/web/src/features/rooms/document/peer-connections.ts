@@ -1,5 +1,5 @@
 import type { Channel } from "@sensocto/client";
-import type { RoomDoc } from "@sensocto/room-doc";
+import { PEER_GRACE_MS, type RoomDoc } from "@sensocto/room-doc";
 import { syncOverDataChannel } from "./sync-over-data-channel.ts";
 
 /** The server's message that lists the peers to connect to directly. */
@@ -22,11 +22,6 @@ interface Peer {
 	readonly connection: RTCPeerConnection;
 	endSync(): void;
 }
-
-/**
- * Delay before an unlisted peer is disconnected, in ms. A server that is stopping or starting briefly lists no peers.
- */
-const GRACE_MS = 10_000;
 
 /** Delay before a failed connection is retried, in ms. */
 const RETRY_MS = 1_000;
@@ -51,6 +46,7 @@ export class PeerConnections {
 		this.#channel = channel;
 		this.#unsubscribe = [
 			channel.on("neighbours", (introduction) => this.#updatePeers(introduction as Introduction)),
+			channel.on("revoked", (payload) => this.#end((payload as { page: string }).page)),
 			channel.on("signal", (payload) => {
 				const { from, signal } = payload as { from: string; signal: string };
 				// An invalid message closes only this connection.
@@ -68,7 +64,7 @@ export class PeerConnections {
 		this.#known = introduction;
 		this.#call();
 		const gone = [...this.#peers.keys()].filter((page) => !introduction.neighbours.includes(page));
-		if (gone.length > 0) setTimeout(() => this.#part(gone), GRACE_MS);
+		if (gone.length > 0) setTimeout(() => this.#part(gone), PEER_GRACE_MS);
 	}
 
 	#call(): void {
