@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import { belongsInDocument } from "@sensocto/protocol";
 import type { RoomDoc } from "@sensocto/room-doc";
 import { isOutage } from "../../infrastructure/database/is-outage.ts";
+import { KeyedQueue } from "../../infrastructure/keyed-queue.ts";
 import type { Retries } from "../../infrastructure/retries.ts";
 import type { ListState } from "./document-messages.ts";
 import { beginList, storedList } from "./list-changes.ts";
@@ -24,6 +25,8 @@ export class TableMirror {
 	readonly #context: TableMirrorContext;
 	/** Ids of annotations whose table write has not started, or has failed. */
 	readonly #missed = new Set<string>();
+	/** Orders the writes of each annotation. A deletion would otherwise overtake the insert, and leave the row. */
+	readonly #writes = new KeyedQueue<string>();
 	/** Settles when the writes that have been started so far have succeeded or failed. */
 	#writing: Promise<unknown> = Promise.resolve();
 
@@ -102,7 +105,7 @@ export class TableMirror {
 			// A concurrent call may have taken it.
 			if (!this.#missed.delete(id)) continue;
 			try {
-				await this.#write(id);
+				await this.#writes.run(id, () => this.#write(id));
 			} catch (error) {
 				this.#missed.add(id);
 				if (isOutage(error)) throw error;
