@@ -305,3 +305,43 @@ it(
 	},
 	TIMEOUT_MS,
 );
+
+it(
+	"shares the same samples as before, although their times were shifted after the backup",
+	async () => {
+		const [host, owner] = [await user("Hugo"), await user("Mo")];
+		const room = await host.room(owner);
+		await owner.feed("moved", { heartrate: 61 });
+		await owner.ok("POST", `${room.path}/sensors/moved`);
+		await owner.feed("moved", { heartrate: 62 });
+		const shared = async () => (await host.ok("GET", historyOf("moved"))).v;
+		const [hidden, visible] = (await owner.ok("GET", historyOf("moved"))).t;
+		await backUp("grants");
+		const shift = { from: hidden, to: visible, by_ms: hidden - visible };
+		await owner.ok("POST", "/api/sensors/moved/samples/shift", shift);
+		expect(await shared()).toEqual([62]);
+
+		for (let round = 0; round < 2; round++) {
+			await restore("grants");
+			expect((await owner.ok("GET", historyOf("moved"))).t).toEqual([hidden, visible]);
+			expect(await shared()).toEqual([62]);
+		}
+	},
+	TIMEOUT_MS,
+);
+
+it(
+	"does not let a sign-in link a provider that was unlinked after the backup",
+	async () => {
+		const { id } = await user("Uli");
+		const query = (text: string) => queryDatabase(server.dataDir, text);
+		await query(
+			`insert into accounts (id, user_id, provider_id, account_id) values (gen_random_uuid(), '${id}', 'google', 'uli')`,
+		);
+		await backUp("links");
+		await query("delete from accounts where account_id = 'uli'");
+		await restore("links");
+		expect(await query("select id from users where has_unlinked_provider")).toEqual([{ id }]);
+	},
+	TIMEOUT_MS,
+);

@@ -90,6 +90,9 @@ export const APPLY_LATER: readonly string[] = [
 		from ${entries("two_factors", PRESENT)}, jsonb_populate_record(null::two_factors, j.state) l where ${isUser("l.user_id")}`,
 	`update users t set two_factor_enabled = exists (select from two_factors where user_id = t.id and verified)
 		from ${entries("two_factors", CHANGED)} where ${BY_ID}`,
+	// The next sign-in would otherwise link the provider again.
+	`update users u set has_unlinked_provider = true from accounts t, ${entries("accounts", DELETED)}
+		where ${BY_ID} and t.user_id = u.id and t.provider_id <> 'credential'`,
 	update("tokens", copied("revoked_at"), "l.revoked_at is not null"),
 	update("guests", copied("key_hashes replaced_key_hashes devices generation restricted_to")),
 	update("room_docs", "secret = null", "t.secret <> l.secret is not false"),

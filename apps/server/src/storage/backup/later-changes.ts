@@ -4,8 +4,9 @@ import type { FetchFile } from "../history/files/restore-day.ts";
 import { FOR_EVER } from "../history/removal/affected-series.ts";
 import { type Edit, listEdits } from "../history/removal/edit-list.ts";
 import { removeSamples } from "../history/removal/removals.ts";
+import { moveGrantsToBackup } from "./grants-in-backup.ts";
 import { APPLY_LATER, READ_LATER } from "./later-change-rules.ts";
-import { timesInBackup } from "./times-in-backup.ts";
+import { shiftsToBackup, timesInBackup } from "./times-in-backup.ts";
 
 /** What repeating the changes needs besides the restore's transaction. */
 export interface LaterChangesContext {
@@ -70,10 +71,32 @@ export class LaterChanges {
 		await client.query(`delete from later j using restore_journal b
 			where (b.source, b.subject_id, b.room_id) = (j.source, j.subject_id, j.room_id) and b.at >= j.at; analyze later`);
 		for (const statement of APPLY_LATER) await client.query(statement);
+		await this.#moveGrants();
 		for (const deletion of await this.#deletions(context.createdAt)) await this.#repeat(deletion, context);
 		// The next restore needs the entries too, with their original times.
 		await client.query(`insert into restore_journal select source, subject_id, room_id, is_deleted, at from later
 			on conflict (source, subject_id, room_id) do update set is_deleted = excluded.is_deleted, at = excluded.at`);
+	}
+
+	async #editsOf(sensorId: string): Promise<{ later: Edit[]; restored: Edit[] }> {
+		const { rows } = await this.#client.query<Edit>(
+			"select * from later_edits where sensor_id = $1 order by number desc",
+			[sensorId],
+		);
+		return { later: rows, restored: await listEdits(this.#client, sensorId) };
+	}
+
+	/** Moves the grants that have been copied from the replaced database. The others fit the backup. */
+	async #moveGrants(): Promise<void> {
+		const { rows } = await this.#client.query<{ sensor_id: string }>(
+			`select distinct d.sensor_id from later_edits d join sensors s on s.id = d.sensor_row_id
+			where d.kind = 'shift' and s.id::text in (select subject_id from later where source in ('sensors', 'sensor_grants'))`,
+		);
+		for (const { sensor_id: sensorId } of rows) {
+			const { later, restored } = await this.#editsOf(sensorId);
+			const shifts = shiftsToBackup(later, restored);
+			if (shifts.length > 0) await moveGrantsToBackup(this.#client, sensorId, shifts);
+		}
 	}
 
 	/** Returns the deletions that the backup lacks. One that started just before the snapshot may have been unfinished. */
@@ -88,12 +111,8 @@ export class LaterChanges {
 		);
 		const deletions: Deletion[] = [];
 		for (const [sensorId, own] of Map.groupBy(rows, ({ sensor_id }) => sensor_id)) {
-			const later = await client.query<Edit>(
-				"select * from later_edits where sensor_id = $1 order by number desc",
-				[sensorId],
-			);
-			const restored = await listEdits(client, sensorId);
-			for (const edit of own) deletions.push({ ...edit, times: timesInBackup(edit, later.rows, restored) });
+			const { later, restored } = await this.#editsOf(sensorId);
+			for (const edit of own) deletions.push({ ...edit, times: timesInBackup(edit, later, restored) });
 		}
 		const purged = await client.query<Omit<Deletion, "times">>(
 			`select null as id, external_id as sensor_id, null as attribute_id, j.at as created_at, true as is_whole
