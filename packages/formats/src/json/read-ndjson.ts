@@ -20,11 +20,23 @@ import type { ColumnOrigin } from "../table/table-layout.ts";
 import { isOrigin } from "../table/table-preamble.ts";
 import { originalSignal } from "../table/table-signals.ts";
 import { clockOf, type LocalClock } from "../time/local-clock.ts";
+import { stampReader } from "../time/read-stamps.ts";
 import { unixMs } from "../time/read-time.ts";
+import { isZoneField } from "../time/stated-zone.ts";
 import { type Pace, steadyPace } from "../time/steady-pace.ts";
+import type { TimeField } from "../time/timing.ts";
 
 /** A date and time without a zone. */
 const LOCAL_TIME = /^\d{4}-\d\d-\d\d[T ][\d:.,]+$/;
+
+/** A local time, followed by its zone. */
+const ZONED_TIME: TimeField = {
+	parts: [{ kind: "cell", columns: [0] }],
+	notation: { format: "ymd" },
+	isPerPacket: false,
+	zone: "UTC",
+	zoneColumn: 1,
+};
 
 /** The fields of a measurement that are read besides its time. */
 const MEASUREMENT: ReadonlySet<string> = new Set(["sensor_id", "attribute_id", "payload"]);
@@ -76,9 +88,11 @@ export async function* readNdjson(
 	let at = 0;
 	let clock: LocalClock | undefined;
 	let startMs: number | undefined;
-	const zonedTime = (value: unknown): number | undefined => {
+	const inStatedZone = stampReader({ kind: "field", field: { ...ZONED_TIME, stated: { file: file.name } } }, Number);
+	const zonedTime = (value: unknown, zone: unknown): number | undefined => {
 		const time = timeOf(value);
 		if (time === undefined || !isLocalTime(value)) return time;
+		if (zone) return inStatedZone([String(value), String(zone)]) || undefined;
 		clock ??= clockOf(file.name, reading);
 		return clock.toUtc(time);
 	};
@@ -132,7 +146,9 @@ export async function* readNdjson(
 			}
 			const timeName = LINE_TIME_NAMES.find((name) => row[name] !== undefined);
 			if (reading.table.fields === undefined) reading.table = { fields: Object.keys(row) };
-			let time = timeName === undefined ? undefined : zonedTime(row[timeName]);
+			const needsZone = reading.options.zone === undefined && isLocalTime(row[timeName ?? ""]);
+			const zoneName = needsZone ? Object.keys(row).find(isZoneField) : undefined;
+			let time = timeName === undefined ? undefined : zonedTime(row[timeName], zoneName && row[zoneName]);
 			if (origins.length > 0 && typeof row.time_s === "number") {
 				startMs ??= reading.startOf(file.name);
 				time = startMs + 1_000 * row.time_s;
@@ -162,7 +178,7 @@ export async function* readNdjson(
 							]);
 			if (typeof row.attribute_id === "string" && origins.length === 0)
 				for (const key in row)
-					if (key !== timeName && !MEASUREMENT.has(key) && unused.size < 20) unused.add(key.slice(0, 40));
+					if (key !== timeName && key !== zoneName && !MEASUREMENT.has(key) && unused.size < 20) unused.add(key.slice(0, 40));
 			if (row.attribute_id === undefined)
 				for (const entry of values.flatMap(nestedNumbers)) values.push(entry);
 			for (const [name, value] of values) {

@@ -21,7 +21,7 @@ export function isUnreadable(error: unknown): error is SensoctoError {
 
 /** Creates the error for a file that needs an option to be read. `needs` is the option's field name in a request. */
 export function needsOption(
-	needs: "rate" | "date_order" | "decimal" | "recipe" | "time_unit",
+	needs: "rate" | "date_order" | "decimal" | "recipe" | "time_unit" | "zone",
 	file: string,
 	received: Phrase,
 	remedy: Phrase,

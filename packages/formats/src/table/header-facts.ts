@@ -1,5 +1,7 @@
 import { convertUnit, isUnit } from "@sensocto/protocol";
 import { PERSONAL_LABEL } from "../recipe/names.ts";
+import { isZoneField } from "../time/stated-zone.ts";
+import { isZoneName, zoneOfName } from "../time/zone-names.ts";
 
 const RATE_LABEL =
 	/^(?:(?:sampl(?:ing|e)|abtast|mess|update|output)[-_ ]?(?:rate|freq(?:uency|uenz)?)|s?rate|s?freq(?:uency)?|fs|samples per second)(?![a-z])/i;
@@ -51,6 +53,13 @@ export function statedStart(line: string): string | undefined {
 		/\d{4}.*\d:\d|^1\d{9}|^\d+([-/.])\d+\1\d+$/.test(fact.value)
 		? fact.value.replace(/(?:offset|UTC|GMT):? ?(?=[+-]\d\d)/i, "")
 		: undefined;
+}
+
+/** Returns the name of the zone that a line states. A description such as `(UTC+01:00) Berlin` is no name. */
+export function statedZoneName(line: string): string | undefined {
+	const { label = "", value = "" } = factOf(line) ?? {};
+	const isName = isZoneName(value) || (/^(?:(?:UTC|GMT) )?\S+$/.test(value) && zoneOfName(value) !== undefined);
+	return isName && isZoneField(label) ? value : undefined;
 }
 
 /** Returns whether a line is metadata, although it could pass for a row of a table with two columns. */

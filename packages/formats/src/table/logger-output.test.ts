@@ -45,8 +45,8 @@ describe("times", () => {
 		]);
 	});
 
-	it("are reported as local if the name of their zone is ambiguous", async () => {
-		expect((await read(["time,x", ...repeat("2024-05-15 10:00:@ IST,$")])).notes).toEqual(["zone_assumed"]);
+	it("are rejected if the name of their zone is ambiguous", async () => {
+		await expect(read(["time,x", ...repeat("2024-05-15 10:00:@ IST,$")])).rejects.toThrow('zone "IST"');
 	});
 
 	it.each([

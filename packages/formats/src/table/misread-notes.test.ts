@@ -75,8 +75,8 @@ describe.each([2, 50])("a file of %i rows", (length) => {
 
 	it("reports the fields of measurements that it does not read", async () => {
 		const line = (k: number): string =>
-			JSON.stringify({ attribute_id: "level", payload: k, timestamp: minute(k), tz: "Asia/Tokyo" });
-		expect((await read(rows(line, length), {}, "a.ndjson")).messages).toContain("not imported: tz");
+			JSON.stringify({ attribute_id: "level", payload: k, timestamp: minute(k), site: "Tokyo" });
+		expect((await read(rows(line, length), {}, "a.ndjson")).messages).toContain("not imported: site");
 	});
 });
 

@@ -168,7 +168,7 @@ export function suggestTable(
 		const isHeader = (line: string): boolean =>
 			names.some(Boolean) && names.every((name) => line.includes(name));
 		const above = sample.slice(0, layout.headLines).map((line) => (isHeader(line) ? "" : line));
-		noteUnusedLines(above, isUndated, file, reading);
+		noteUnusedLines(above, isUndated, head.zone, file, reading);
 	}
 	reading.table = {
 		...reading.table,

@@ -53,6 +53,8 @@ export interface TablePreamble {
 	readonly rateHz: number | null;
 	/** The start date and time, as text. */
 	readonly start: string | null;
+	/** The name of the time zone. */
+	readonly zone: string | undefined;
 	/** Offset of the first row from `start`, in ms. */
 	readonly offsetMs: number;
 	/** Column names, if they are given in the preamble instead of a header row. Null marks a column to ignore. */

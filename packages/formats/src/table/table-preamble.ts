@@ -1,6 +1,6 @@
 import { isRecord } from "@sensocto/protocol";
 import { isComment } from "./cells.ts";
-import { statedRate, statedStart, statedUnit } from "./header-facts.ts";
+import { statedRate, statedStart, statedUnit, statedZoneName } from "./header-facts.ts";
 import type { ColumnOrigin, TablePreamble } from "./table-layout.ts";
 
 /** Returns whether a line is part of the preamble: a comment or a `sep=` directive. */
@@ -22,6 +22,7 @@ export function readPreamble(lines: readonly string[]): TablePreamble {
 		rateHz: opensignals?.rateHz ?? ranked.map(statedRate).find(Boolean) ?? null,
 		start:
 			opensignals?.start ?? starts.find((start) => /:|^\d{10}/.test(start)) ?? dateWithTime(starts[0], text),
+		zone: lines.map(statedZoneName).find(Boolean),
 		offsetMs: 0,
 		names: opensignals?.names ?? labels?.split(/[,\t]/).map((name) => name.trim()) ?? null,
 		unit:

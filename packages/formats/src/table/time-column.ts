@@ -13,12 +13,12 @@ import {
 import { needsOption } from "../recording/unreadable.ts";
 import { CLOCK } from "../time/date-cells.ts";
 import { clockOf } from "../time/local-clock.ts";
-import { timeReader } from "../time/read-stamps.ts";
-import { statedZone, zoneInField } from "../time/stated-zone.ts";
+import { stampReader, timeReader } from "../time/read-stamps.ts";
 import type { Stamps, TimeField } from "../time/timing.ts";
 import { joinedSource, sourceOf, splitTimes, type TimeSource } from "./split-times.ts";
 import type { TableSample } from "./table-layout.ts";
 import { fieldName } from "./table-recipe.ts";
+import { tableZone, zoneNameOf } from "./table-zone.ts";
 
 /** Preference among time columns, lowest first: absolute times, local times, relative times. */
 const RANKS = { exact: 0, local: 4, relative: 8 } as const;
@@ -92,8 +92,8 @@ export function findTimeColumn(sample: TableSample): TimeColumn | null {
 				cells.unit === "s" &&
 				ones.length >= 0.9 * (texts.length - 1),
 			noteAssumptions: () => {
-				for (const each of used)
-					noteAssumptions(each.cells, sample, each.field.zone !== "UTC" || each.field.zoneColumn !== null);
+				for (const { cells, field } of used)
+					noteAssumptions(cells, sample, field.zone !== "UTC" || (field.zoneColumn ?? field.stated) !== undefined);
 				const isGuess = sample.chosen.time === undefined && !isDateAndTime(sample, all);
 				if (columns.length > 1 && isGuess) noteCombined(sample, columns);
 				if (used.length === 1 && next?.rank === best.rank && next.texts.join() !== texts.join())
@@ -171,14 +171,21 @@ export function findUntitledTime(sample: TableSample): TimeColumn | null {
 	throw needsOption("rate", file, phrase`ascending integers without a unit in its first column`, remedy);
 }
 
-/** Parses a date from a table's header. Returns undefined if it is missing, ambiguous or not a date. */
-export function dateOf(text: string | null, { file, reading }: TableSample): number | undefined {
+/**
+ * Parses a date from a table's header. Returns undefined if it is missing, ambiguous or not a date.
+ *
+ * @param columns the time columns, whose headers can state the date's zone
+ */
+export function dateOf(text: string | null, sample: TableSample, columns: readonly number[] = []): number | undefined {
 	if (text === null) return undefined;
+	const { file, reading } = sample;
 	const { options } = reading;
 	const cells = timeCellsOf([text], { name: "time", unit: null, options, number: Number });
 	if (cells === undefined || "ambiguous" in cells || cells.kind === "relative") return undefined;
-	noteAssumptions(cells, { file, reading });
-	return timeReader(cells, options.zone ?? "UTC", Number)(text) || undefined;
+	const name = options.zone === undefined && cells.kind === "local" ? zoneNameOf(sample, columns) : undefined;
+	noteAssumptions(cells, sample, name !== undefined);
+	const field = { parts: sourceOf(0).parts, notation: cells, isPerPacket: false, zone: options.zone ?? "UTC", zoneColumn: null };
+	return stampReader({ kind: "field", field: { ...field, stated: { file, name } } }, Number)([text]) || undefined;
 }
 
 /** Returns the columns and groups of columns that could contain a time. */
@@ -238,7 +245,6 @@ function candidatesOf(
 		file,
 	);
 	const [firstRow = [], secondRow = []] = sample.rows;
-	const statedAt = names.findIndex((name, at) => zoneInField(name, firstRow[at]) !== undefined);
 	for (const source of sources) {
 		const [index = 0, second] = source.columns;
 		const name = second === undefined ? names[index]! : "time";
@@ -272,14 +278,11 @@ function candidatesOf(
 			texts.length < sample.rows.length / 2 &&
 			!!firstRow[index] &&
 			firstRow.every((cell, at) => at === index || !cell === !secondRow[at]);
-		const titles = source.columns.map((at) => `${names[at]} ${units[at]}`);
-		const zone = reading.options.zone ?? statedZone(titles.join()) ?? "UTC";
 		const field = {
 			parts: source.parts,
 			notation: cells,
 			isPerPacket,
-			zone,
-			zoneColumn: chosen.zone ?? (statedAt === -1 || cells.kind !== "local" ? null : statedAt),
+			...tableZone(sample, source.columns, cells.kind === "local", texts[0]!),
 			startColumn: format === "elapsed" ? (chosen.start ?? undefined) : undefined,
 		};
 		found.push({ ...source, cells, texts, field, rank: hasHours ? rank - 0.5 : rank });

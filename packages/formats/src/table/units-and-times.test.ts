@@ -165,3 +165,45 @@ it("reads local times in the zone that their rows state", async () => {
 	]);
 	expect(times).toEqual([Date.UTC(2024, 6, 1, 10), Date.UTC(2024, 6, 1, 12)]);
 });
+
+it.each([
+	"Time (CET),level\n2024-01-15 13:00:00,1",
+	"time_est,level\n2024-01-15 07:00:00,1",
+	"Time (UTC+2),level\n2024-01-15 14:00:00,1",
+	'"Date Time, GMT-05:00",level\n2024-01-15 07:00:00,1',
+	"Datum;Zeit [MEZ];level\n15.01.2024;13:00:00;1",
+	"time,timezone,level\n2024-01-15 13:00:00,CET,1",
+	"time,timezone,level\n2024-01-15 07:00:00,EST,1",
+	"time,timezone,level\n2024-01-15 07:00:00,US/Eastern,1",
+	"time,level\n2024-01-15 21:00:00 JST,1",
+	"Time zone: Asia/Tokyo\n\ntime,level,flow\n2024-01-15 21:00:00,1,2\n2024-01-15 21:01:00,3,4",
+	"# Time zone: CET\n# Start: 2024-01-15 13:00:00\ntime_s,level\n0,1\n1,2",
+	"# Date: 2024-01-15\nTime (UTC+2),level\n14:00:00,1\n14:00:01,2",
+	'{"time":"2024-01-15T13:00:00","level":1,"timezone":"CET"}',
+])("applies the zone that %j states", async (text) => {
+	const { messages, signals } = await readAll([fileOf("a.csv", text)]);
+	expect(signals[0]!.times[0]).toBe(Date.UTC(2024, 0, 15, 12));
+	expect(messages).not.toContain("time zone");
+});
+
+it("separates the repeated hour by the abbreviations of its rows", async () => {
+	const { times } = await read(["time,tz,level", "2024-10-27 02:30:00,CEST,1", "2024-10-27 02:30:00,CET,2"]);
+	expect(times).toEqual([Date.UTC(2024, 9, 27, 0, 30), Date.UTC(2024, 9, 27, 1, 30)]);
+});
+
+it.each([
+	["Time (CET),level\n2024-01-15 13:00:00,1\n2024-07-15 13:00:00,2", '"CET" with a date in summer time'],
+	["time,timezone,level\n2024-07-15 13:00:00,EST,1", "America/New_York if the clock follows summer time"],
+	["Time (IST),level\n2024-01-15 13:00:00,1", 'ambiguous time zone "IST"'],
+	["Time (Europe/Nowhere),level\n2024-01-15 13:00:00,1", '"Europe/Nowhere"'],
+	["time,timezone,level\n2024-01-15 13:00:00,Mars,1", '"Mars"'],
+	["time,level\n2024-10-15 13:00:00 CDT,1\n2024-11-15 13:00:00 CST,2", '"CST"'],
+])("asks for the zone of %j", async (text, cause) => {
+	const files = [fileOf("a.csv", text)];
+	await expect(readAll(files)).rejects.toMatchObject({
+		message: expect.stringContaining(cause),
+		details: { needs: "zone" },
+	});
+	const { signals } = await readAll(files, { zone: "+03:00" });
+	expect(new Date(signals[0]!.times.at(-1)!).getUTCHours()).toBe(10);
+});

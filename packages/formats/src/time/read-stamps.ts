@@ -10,10 +10,12 @@ import type {
 	ReadNumber,
 	RowClock,
 	Stamps,
+	StatedZone,
 	TimeField,
 	TimeNotation,
 	TimePart,
 } from "./timing.ts";
+import { ambiguityOf, isZoneName, unclearZone, zoneNameInTime, zoneOfName } from "./zone-names.ts";
 
 /** Length of each time unit in ns. */
 export const UNIT_NS: Readonly<Record<TimeUnit, number>> = {
@@ -71,7 +73,7 @@ function aligned(device: RowClock, calendar: RowClock): RowClock {
 }
 
 function fieldReader(field: TimeField, number: ReadNumber, maxZones = MAX_ZONES): RowClock {
-	const { isPerPacket, nearMs, notation, parts, startColumn, zone, zoneColumn } = field;
+	const { isPerPacket, nearMs, notation, parts, startColumn, stated, zone, zoneColumn } = field;
 	if (startColumn !== undefined) {
 		const elapsed = { ...field, startColumn: undefined };
 		const start = { ...elapsed, notation: {}, parts: [{ kind: "cell", columns: [startColumn] } as const] };
@@ -81,16 +83,34 @@ function fieldReader(field: TimeField, number: ReadNumber, maxZones = MAX_ZONES)
 	const text = textReader(parts);
 	const read = timeReader(notation, zone, number, nearMs);
 	const zoned = new Map<string, ReadTime | undefined>();
+	const inChosenField = (name: string): ReadTime | undefined => {
+		const own = statedZone(name) ?? name;
+		return isZone(own) ? timeReader(notation, own, number) : undefined;
+	};
+	const inStated = (name: string, { file, hasChoice }: StatedZone): ReadTime | undefined => {
+		const own = zoneOfName(name);
+		const unclear: ReadTime = (cell) => {
+			const time = read(cell);
+			if (hasChoice || Number.isNaN(time)) return time;
+			throw unclearZone(name, file);
+		};
+		// Any other text among known zones is a damaged row.
+		if (own === undefined) return isZoneName(name) || zoned.size === 0 || hasChoice ? unclear : undefined;
+		const [readOwn, isAmbiguous] = [timeReader(notation, own, number), ambiguityOf(name)];
+		return (cell) => {
+			const time = readOwn(cell);
+			return isAmbiguous(time) ? unclear(cell) : time;
+		};
+	};
 	let last = "";
 	return (cells) => {
 		last = text(cells) || (isPerPacket ? last : "");
-		const own = zoneColumn === null ? undefined : cells[zoneColumn]?.trim();
-		if (!own) return read(last);
-		if (!zoned.has(own) && zoned.size < maxZones) {
-			const stated = statedZone(own) ?? own;
-			zoned.set(own, isZone(stated) ? timeReader(notation, stated, number) : undefined);
-		}
-		return zoned.get(own)?.(last) ?? Number.NaN;
+		const name =
+			(stated?.hasSuffix && zoneNameInTime(last)) || (zoneColumn !== null && cells[zoneColumn]?.trim()) || stated?.name;
+		if (!name) return read(last);
+		if (!zoned.has(name) && zoned.size < maxZones)
+			zoned.set(name, stated === undefined ? inChosenField(name) : inStated(name, stated));
+		return zoned.get(name)?.(last) ?? Number.NaN;
 	};
 }
 

@@ -32,7 +32,10 @@ export function statedZone(text: string): string | undefined {
 
 const ZONE_FIELD = /(?:^|[\W_])(?:tz|time[-_ ]?zone|zeitzone|utc[-_ ]?offset)$/i;
 
+/** Returns whether a field or a label is named like `timezone`. */
+export const isZoneField = (name: string): boolean => ZONE_FIELD.test(name);
+
 /** Returns the zone that a field such as `timezone` states for the local times next to it. */
 export function zoneInField(name: string, value: unknown): string | undefined {
-	return typeof value === "string" && ZONE_FIELD.test(name) ? statedZone(value) : undefined;
+	return typeof value === "string" && isZoneField(name) ? statedZone(value) : undefined;
 }

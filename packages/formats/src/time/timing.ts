@@ -20,6 +20,17 @@ export interface TimePart {
 	readonly columns: readonly number[];
 }
 
+/** How a file states the zone of its times. */
+export interface StatedZone {
+	readonly file: string;
+	/** The name for the rows that have none of their own. */
+	readonly name?: string | undefined;
+	/** Whether an abbreviation follows the times. */
+	readonly hasSuffix?: boolean;
+	/** Whether the user has chosen a zone, which then replaces an unclear name. */
+	readonly hasChoice?: boolean;
+}
+
 /** A time in each row of a table. */
 export interface TimeField {
 	/** The parts are joined by spaces. */
@@ -30,6 +41,8 @@ export interface TimeField {
 	readonly zone: string;
 	/** Index of the column whose cells override the zone. */
 	readonly zoneColumn: number | null;
+	/** Set if the zone comes from a file, and not from a recipe. A name that is unclear then rejects the file. */
+	readonly stated?: StatedZone | undefined;
 	/** Index of the column with the date from which an elapsed time counts. */
 	readonly startColumn?: number | undefined;
 	/** The instant that resolves a first time in the repeated hour of autumn, in ms. */
