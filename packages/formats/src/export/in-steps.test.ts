@@ -30,6 +30,7 @@ it("weights the values of an irregular signal by how long they held, for any pag
 				const steps = {
 					everyMs,
 					fromMs,
+					untilMs: Number.POSITIVE_INFINITY,
 					first: Math.floor(fromMs / everyMs),
 					last: Math.floor(300 / everyMs),
 				};
@@ -41,9 +42,13 @@ it("weights the values of an irregular signal by how long they held, for any pag
 					const start = Math.max(label, fromMs);
 					const held = Array.from({ length: label + everyMs - start }, (_, ms) => {
 						const [t, v] = all.findLast(([time]) => time <= start + ms) ?? [];
-						return start + ms - t < gapMs ? v : Number.NaN;
+						const [next] = all.find(([time]) => time > start + ms) ?? [];
+ return next - t <= gapMs ? v : Number.NaN;
 					}).filter((v) => !Number.isNaN(v));
-					return held.reduce((sum, v) => sum + v, 0) / held.length;
+					// A step in which nothing holds can still have a sample before a gap.
+ const inside = all.filter(([t, v]) => t >= start && t < label + everyMs && !Number.isNaN(v));
+ const counted = held.length > 0 ? held : inside.map(([, v]) => v);
+ return counted.reduce((sum, v) => sum + v, 0) / counted.length;
 				});
 				expect(await resampled(exportedSignal(all, {}, page), steps, gapMs)).toEqual({ times, values });
 			},
@@ -51,7 +56,7 @@ it("weights the values of an irregular signal by how long they held, for any pag
 	);
 });
 
-const STEPS = { everyMs: 10, fromMs: 0, first: 0, last: 2 };
+const STEPS = { everyMs: 10, fromMs: 0, untilMs: 30, first: 0, last: 2 };
 
 it("keeps the last text of a step", async () => {
 	const texts = exportedSignal(
@@ -70,6 +75,7 @@ it("averages a battery's level, but not whether it is charging", async () => {
 		[
 			[1, [50, 0]],
 			[2, [52, 1]],
+			[10, [52, 1]],
 		],
 		{ attributeType: "battery", fields },
 	);
@@ -83,6 +89,7 @@ it("takes the circular mean of angles", async () => {
 			[5, 20],
 			[10, 90],
 			[15, 270],
+			[20, 0],
 		],
 		{ unit: "°" },
 	);
@@ -101,7 +108,7 @@ it("keeps a step's first marker in its own step only", async () => {
 });
 
 it("fills a long gap in bounded pages", async () => {
-	const steps = { everyMs: 1, fromMs: 0, first: 0, last: 9_999 };
+	const steps = { everyMs: 1, fromMs: 0, untilMs: 10_000, first: 0, last: 9_999 };
 	const pages = await Array.fromAsync(
 		inSteps(
 			exportedSignal([

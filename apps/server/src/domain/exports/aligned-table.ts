@@ -10,7 +10,7 @@ import {
 } from "@sensocto/formats";
 import { DAY_MS, partitionPoint, phrase, SensoctoError } from "@sensocto/protocol";
 import { excerptOf } from "../reading/excerpt.ts";
-import { GAP_INTERVALS, type Signal, type TimeRange } from "../reading/signal.ts";
+import { ALL_TIME, GAP_INTERVALS, type Signal, type TimeRange } from "../reading/signal.ts";
 import { TIME_STEP_MS } from "../samples/sample-chunk.ts";
 import type { Origins } from "./table-origins.ts";
 
@@ -26,7 +26,7 @@ const GAP_SAMPLES = 4_096;
 /** A signal's part of an aligned table. */
 export interface AlignedSignal {
 	readonly signal: Signal;
-	/** The times to read, which start early enough for the first step. */
+	/** The times to read, which include the samples next to the first and the last step. */
 	readonly ranges: readonly TimeRange[];
 	/** Resamples what was read. */
 	align(read: ExportedSignal): ExportedSignal;
@@ -63,14 +63,18 @@ export async function alignSignals(
 		const { originMs, range: own } = places[index]!;
 		const { from, to } = own ?? range;
 		const whole = { from: Math.floor(from), to: Math.floor(to) };
-		const gapMs = await maxGapMsOf(signal, whole);
-		const hold = holdOf(signal, gapMs, to);
+		// A state lasts until the next one, however long that takes.
+		const isState = kindOf(await signal.describe()) === "state";
+		const gapMs = isState ? MAX_HOLD_MS : await maxGapMsOf(signal, whole);
+		const readTo = isState ? whole.to : Math.min(whole.to + gapMs, ALL_TIME.to);
+		const hold = holdOf(signal, gapMs);
+		const within = { ...steps, fromMs: from - originMs, untilMs: whole.to + 1 - originMs };
 		const holdsUntil: HoldsUntil = (ms, intervalMs) => hold(ms + originMs, intervalMs) - originMs;
 		aligned.push({
 			signal,
-			ranges: own === undefined ? [] : [{ from: whole.from - gapMs, to: whole.to }],
+			ranges: own === undefined ? [] : [{ from: whole.from - gapMs, to: readTo }],
 			align: (read) =>
-				inSteps(sinceOrigin(read, originMs), { ...steps, fromMs: from - originMs }, holdsUntil),
+				inSteps(sinceOrigin(read, originMs), within, holdsUntil),
 		});
 	}
 	return aligned;
@@ -98,7 +102,7 @@ async function stepsOf(
 	signals: readonly Signal[],
 	places: readonly Place[],
 	everyMs: number,
-): Promise<Omit<Steps, "fromMs">> {
+): Promise<Omit<Steps, "fromMs" | "untilMs">> {
 	const [starts, ends]: [number[], number[]] = [[], []];
 	for (const [index, { originMs, range }] of places.entries()) {
 		const extent = await signals[index]!.extent();
@@ -121,11 +125,9 @@ function sinceOrigin(signal: ExportedSignal, originMs: number): ExportedSignal {
 	return { ...signal, originMs, read };
 }
 
-/** A state lasts until the next one, whereas a number gets the gap that a formula would propose for it. */
+/** Returns the gap that a formula would propose for a signal. */
 async function maxGapMsOf(signal: Signal, { from, to }: TimeRange): Promise<number> {
-	const description = await signal.describe();
-	if (kindOf(description) === "state") return MAX_HOLD_MS;
-	const { rateHz } = description;
+	const { rateHz } = await signal.describe();
 	const size = { samples: GAP_SAMPLES, isStrict: true };
 	const within = await leadingTimes(await excerptOf(signal, [{ from, to }], size), GAP_SAMPLES);
 	if (within.length >= GAP_SAMPLES) return 1_000 * proposeSampling(within, rateHz).maxGapS;
@@ -134,14 +136,14 @@ async function maxGapMsOf(signal: Signal, { from, to }: TimeRange): Promise<numb
 	return 1_000 * proposeSampling(await leadingTimes(earlier, GAP_SAMPLES), rateHz).maxGapS;
 }
 
-/** A device that slows down gets a longer gap. No sample holds beyond the range, or into a time that the caller may not read. */
-function holdOf({ readable }: Signal, gapMs: number, endMs: number): HoldsUntil {
+/** A device that slows down gets a longer gap. No sample holds into a time that the caller may not read. */
+function holdOf({ readable }: Signal, gapMs: number): HoldsUntil {
 	let own: TimeRange | undefined;
 	const rangeAt = (ms: number) =>
 		readable[partitionPoint(readable.length, (index) => readable[index]!.to + 1 <= ms)];
 	return (sampleMs, intervalMs) => {
 		if (own === undefined || sampleMs < own.from || sampleMs >= own.to + 1) own = rangeAt(sampleMs);
 		const holdMs = Math.min(MAX_HOLD_MS, Math.max(gapMs, GAP_INTERVALS * intervalMs));
-		return Math.min(sampleMs + holdMs, (own?.to ?? sampleMs) + 1, endMs + 1);
+		return Math.min(sampleMs + holdMs, (own?.to ?? sampleMs) + 1);
 	};
 }
