@@ -488,6 +488,29 @@ describe("an imported ECG", () => {
 		expect(await valuesOf("calm", "ecg_rr")).toEqual(intervals);
 	});
 
+	it("loses the beats after samples that are marked as missing, until that is undone", async () => {
+		// The first code is at 5 s, and the second at 50 s.
+		const rows = [...calm, ...calm].map((mv, n) => `${START + 4 * n},${n === 1_250 || n === 12_500 ? 4.5 : mv}`);
+		await send({ "coded.csv": `time,ecg\n${rows.join("\n")}` }, { sensor: "coded" });
+		const seconds = async (attribute: string) => {
+			const { dt, t0 } = (await server.history("coded", attribute))!;
+			return dt.map((ms) => (t0 + ms - START) / 1_000);
+		};
+		const beats = () => Promise.all(["ecg_rr", "ecg_heartrate"].map(seconds));
+		const before = await beats();
+		const remaining = before.map((all) => all.filter((s) => s < 5 || (s >= 20.001 && s < 50)));
+		expect(remaining[0]!.length).toBeGreaterThan(20);
+		expect(remaining[0]!.length).toBeLessThan(before[0]!.length - 15);
+		await server.request("/api/sensors/coded/samples/missing", {
+			method: "POST",
+			headers: { "content-type": "application/json" },
+			body: JSON.stringify({ attribute: "ecg", min: 4.5 }),
+		});
+		expect(await beats()).toEqual(remaining);
+		await server.request("/api/sensors/coded/restore", { method: "POST" });
+		expect(await beats()).toEqual(before);
+	});
+
 	it("loses its own derived signals when it is deleted, whatever the leads are called", async () => {
 		const long = "ecg_".padEnd(62, "x");
 		const leads = ["ecg", "ecg_2", long];

@@ -132,11 +132,14 @@ export class SampleRepairs {
 		const { removals, sensors, sources } = this.#context;
 		return this.#queue.run(async () => {
 			const record = await sensors.find(request.sensorId);
-			const removal = await removals.removeValues(request, values);
+			const { derivedIds } = await sensors.withDerived(request);
+			// Values that are derived during the removal are stored after it, so they must not depend on the samples either.
+			sources.restart(record.id);
+			const removal = await removals.removeValues({ ...request, ...offsetsOf(record, request) }, values);
 			const { attributeId, fromMs, sensorId, toMs } = removal;
 			await this.#announce({ changed: { sensorId, attributeId, fromMs, toMs }, isRemoved: true });
 			const { offsetMs } = offsetsOf(record, removal);
-			sources.deleted({ sensorId, attributeId, fromMs, toMs, offsetMs, values, derivedIds: [] });
+			sources.deleted({ sensorId, attributeId, fromMs, toMs, offsetMs, values, derivedIds });
 			return removal;
 		});
 	}

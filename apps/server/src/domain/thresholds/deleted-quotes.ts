@@ -33,7 +33,7 @@ export function isDeleted(threshold: Threshold, quote: Reading | null, deleted: 
 	const time = quote.sampleTime ?? fromMs;
 	if (!affects(deleted, threshold.attributeId)) return false;
 	const isDerived = attributeId !== null && attributeId !== threshold.attributeId;
-	if (values !== undefined && (isDerived || !isWithin(quote.value, values))) return false;
+	if (values !== undefined && !isDerived && !isWithin(quote.value, values)) return false;
 	return time >= fromMs && Math.floor(time) <= toMs + (attributeId === threshold.attributeId ? 0 : REACH_MS);
 }
 

@@ -1,16 +1,14 @@
 import type pg from "pg";
-import { clipRanges, mergeRanges, type ReadableRange } from "../../../policy/grants.ts";
+import { intersectRanges, mergeRanges, type ReadableRange } from "../../../policy/grants.ts";
 import type { RemovalRange } from "./move-samples.ts";
 
 /** How long a sample affects the values that are computed from it, in ms. No window may be longer. */
 export const REACH_MS = 120_000;
 
-/** The same for the attribute types with short windows. */
-const SHORT_REACH_MS: Readonly<Record<string, number>> = {
-	rr: 15_000,
-	heartrate: 15_000,
-	signal_quality: 15_000,
-};
+/** The same for the attribute types in {@link SHORT_WINDOW_TYPES}. */
+export const SHORT_REACH_MS = 15_000;
+
+const SHORT_WINDOW_TYPES: readonly string[] = ["rr", "heartrate", "signal_quality"];
 
 /** The attribute types from which the values of computed sensors come. */
 const SOURCE_TYPES: readonly string[] = ["respiration", "rr"];
@@ -64,16 +62,21 @@ export function derivedIds(attributeId: string | null, signals: readonly SignalS
 export function affectedRange(edited: EditedSamples, signal: Signal): RemovalRange | undefined {
 	const { attributeId, fromMs, toMs } = edited;
 	if (edited.derivedIds.includes(signal.attribute_id))
-		return { fromMs, toMs: later(toMs, SHORT_REACH_MS[signal.attribute_type] ?? REACH_MS) };
+		return { fromMs, toMs: later(toMs, SHORT_WINDOW_TYPES.includes(signal.attribute_type) ? SHORT_REACH_MS : REACH_MS) };
 	return attributeId === null || attributeId === signal.attribute_id ? { fromMs, toMs } : undefined;
 }
 
-/** Returns the selected samples and all stored values that were computed from them, by series id. */
+/**
+ * Returns the selected samples and all stored values that were computed from them, by series id.
+ *
+ * @param parts the times of the samples, if they do not fill the selected range
+ */
 export async function affectedSeries(
 	client: pg.ClientBase,
 	selected: SelectedSamples,
+	parts: readonly RemovalRange[] = [selected],
 ): Promise<Map<number, RemovalRange[]>> {
-	const { fromMs, offsetMs = 0, maxOffsetMs = offsetMs, sensorId, toMs } = selected;
+	const { offsetMs = 0, maxOffsetMs = offsetMs, sensorId } = selected;
 	const { rows: signals } = await client.query<Signal & SignalSource & { series_id: number }>(
 		`select a.series_id, a.attribute_id, a.attribute_type, a.derived_from
 		from sensor_attributes a join sensors s on s.id = a.sensor_id where s.external_id = $1 order by a.series_id`,
@@ -82,8 +85,8 @@ export async function affectedSeries(
 	const edited = { ...selected, derivedIds: derivedIds(selected.attributeId, signals) };
 	const affected = new Map<number, RemovalRange[]>();
 	for (const signal of signals) {
-		const range = affectedRange(edited, signal);
-		if (range !== undefined) affected.set(signal.series_id, [range]);
+		const ranges = parts.flatMap(({ fromMs, toMs }) => affectedRange({ ...edited, fromMs, toMs }, signal) ?? []);
+		if (ranges.length > 0) affected.set(signal.series_id, ranges);
 	}
 	if (!signals.some((each) => affected.has(each.series_id) && SOURCE_TYPES.includes(each.attribute_type)))
 		return affected;
@@ -97,12 +100,12 @@ export async function affectedSeries(
 		[sensorId],
 	);
 	// A backlog looks like a slow clock, so the range covers both readings of the offset.
-	const reach = {
+	const reach = mergeRanges(parts.map(({ fromMs, toMs }) => ({
 		from: Math.floor(fromMs + Math.min(offsetMs, 0)),
 		to: later(toMs, Math.max(maxOffsetMs, 0) + REACH_MS),
-	};
+	})));
 	for (const [seriesId, own] of Map.groupBy(periods, ({ series_id }) => series_id)) {
-		const ranges = clipRanges(mergeRanges(own), reach);
+		const ranges = intersectRanges(mergeRanges(own), reach);
 		affected.set(
 			seriesId,
 			ranges.map(({ from, to }) => ({ fromMs: from, toMs: to })),

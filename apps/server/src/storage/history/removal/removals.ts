@@ -11,10 +11,9 @@ import { applyErasureRules } from "../../erasure/erasure-rules.ts";
 import { type FetchFile, NO_FILES } from "../files/restore-day.ts";
 import { affectedSeries, type SelectedSamples } from "./affected-series.ts";
 import { addEdit, type EditTransaction, markUndone } from "./edit-list.ts";
-import { discardRollups, EditableRange } from "./editable-range.ts";
 import { restoreSamples } from "./join-series.ts";
-import { deleteSensors, deleteSeries, moveOut, restoreNewestDay } from "./move-samples.ts";
-import { type ChangedSamples, moveValuesOut, type ValueRange } from "./move-values.ts";
+import { deleteSensors, deleteSeries, moveOut } from "./move-samples.ts";
+import { type ChangedSamples, moveTimesOut, moveValuesOut, type ValueRange } from "./move-values.ts";
 import { purgeOriginals } from "./rescale-samples.ts";
 import { hideNotes, purgeNotes } from "./sensor-notes.ts";
 import type { RemovedSeriesTable } from "./tables.ts";
@@ -92,10 +91,13 @@ export class Removals implements Worker {
 		return this.edit(request.sensorId, (transaction) => removeSamples(transaction, request));
 	}
 
-	/** Removes the samples of one attribute that have certain values. @throws SensoctoError `attribute_not_found`, `conflict` */
+	/**
+	 * Removes the samples of one attribute that have certain values, and the values that were computed from them.
+	 * @throws SensoctoError `attribute_not_found`, `conflict`
+	 */
 	removeValues(request: RemovalRequest, values: ValueRange): Promise<Removal & ChangedSamples> {
 		return this.edit(request.sensorId, async (transaction) => {
-			const { client, now, obtain } = transaction;
+			const { client, now } = transaction;
 			const { rows } = await client.query<{ series_id: number }>(
 				`select series_id from sensor_attributes a join sensors s on s.id = a.sensor_id
 				where s.external_id = $1 and a.attribute_id = $2`,
@@ -106,14 +108,15 @@ export class Removals implements Worker {
 				throw new SensoctoError("attribute_not_found", { attribute_id: request.attributeId });
 			const removal = await insertRemoval(client, request, now);
 			const [hidden] = await hiddenSeries(client, removal, [seriesId]);
-			const range = await EditableRange.open(client, seriesId, request, obtain);
-			const moved = await moveValuesOut(client, range, hidden!.kept_as, values);
+			const { parts, ...moved } = await moveValuesOut(transaction, { from: seriesId, to: hidden!.kept_as }, request, values);
 			if (moved.samples === 0)
 				throw new SensoctoError("conflict", {
 					received: phrase`no sample in the time range has such a value`,
 				});
-			await discardRollups(client, seriesId, moved, now);
-			await restoreNewestDay(client, seriesId, obtain);
+			const affected = await affectedSeries(client, request, parts);
+			affected.delete(seriesId);
+			for (const { kept_as: to, series_id: from } of await hiddenSeries(client, removal, [...affected.keys()]))
+				await moveTimesOut(transaction, { from, to }, affected.get(from)!);
 			await addEdit(transaction, { ...removal, ...moved, kind: "mark", undoUntil: removal.purgeAt });
 			return { ...removal, ...moved };
 		});
