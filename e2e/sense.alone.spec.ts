@@ -180,7 +180,7 @@ test("the page explains that sensors need HTTPS", async ({ page }) => {
 	await expect(page).toHaveURL(/\/lobby$/);
 });
 
-test("a room link adds the phone to the room until the user deselects the room", async ({
+test("a room link adds the phone to the room, which keeps its samples after it has left", async ({
 	context,
 	page,
 	platform,
@@ -191,8 +191,12 @@ test("a room link adds the phone to the room until the user deselects the room",
 	await expect(page.getByTestId("consent")).toContainText("All people in this room");
 	await page.getByTestId("source-motion").getByRole("button", { name: "Share", exact: true }).click();
 	const inRoom = async () =>
-		(await platform.api<{ room: { sensors: unknown[] } }>(`/api/rooms/${room.id}`)).room.sensors.length;
-	await expect.poll(inRoom).toBe(1);
+		(await platform.api<{ room: { sensors: { sensor_id: string }[] } }>(`/api/rooms/${room.id}`)).room.sensors.map(({ sensor_id }) => sensor_id);
+	await expect.poll(inRoom).toHaveLength(1);
+	const ids = await inRoom();
+	const connected = async () =>
+		(await platform.sensors()).filter(({ status }) => status === "online").map(({ sensor_id }) => sensor_id);
 	await page.getByTestId("sensor-room").selectOption("None");
-	await expect.poll(inRoom).toBe(0);
+	await expect.poll(connected).not.toContain(ids[0]);
+	expect(await inRoom()).toEqual(ids);
 });

@@ -3,8 +3,6 @@ import { tabStorage } from "../api/browser-storage.ts";
 /** What this device shares with a room. */
 export interface RoomShare {
 	readonly roomId: string;
-	/** Whether the sensor stays in the room after it disconnects, so that the room can still read its history. */
-	readonly isKept: boolean;
 	/** Ids of the shared sources. */
 	readonly sources: readonly string[];
 }

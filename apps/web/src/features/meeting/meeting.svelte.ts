@@ -168,7 +168,7 @@ class Meeting {
 		void this.#measuring.then(() => {
 			const sources = this.#sources.filter((id) => this.sensor?.view(id).phase === "on");
 			if (this.roomId === room.id && sources.length > 0)
-				this.sensor!.shareIn({ roomId: room.id, isKept: true, sources });
+				this.sensor!.shareIn({ roomId: room.id, sources });
 		});
 	}
 

@@ -61,7 +61,6 @@ class DeviceSensor {
 	#isFreeToMove = $state(false);
 	#chosenName = $state(remembered("name"));
 	#roomId = $state<string>();
-	#isKept = $state(false);
 	/** Whether the user has chosen to share, and the server has not learned of it yet. */
 	#isConsentPending = false;
 	/** Each stream's sample count at the end of its last outage. */
@@ -152,11 +151,6 @@ class DeviceSensor {
 		return SOURCES.filter((id) => this.view(id).isShared);
 	}
 
-	/** See {@link RoomShare.isKept}. */
-	get isKept(): boolean {
-		return this.#isKept;
-	}
-
 	/** The sensor name that other users see. */
 	get name(): string {
 		const me = person.me;
@@ -167,14 +161,14 @@ class DeviceSensor {
 	}
 
 	/**
-	 * The sensor id. Each user of this browser has a separate one. A sensor that stays in a room is used only for that
+	 * The sensor id. Each user of this browser has a separate one. A sensor stays in its room, so it is used only for that
 	 * room, which would otherwise see everything that this device measures later.
 	 */
 	get sensorId(): string {
-		return this.#isKept ? roomSensorId(ownSensorId(), this.#roomId!) : ownSensorId();
+		return this.#roomId === undefined ? ownSensorId() : roomSensorId(ownSensorId(), this.#roomId);
 	}
 
-	/** The room that the sensor is in while it is connected. */
+	/** The room that this device shares with. */
 	get roomId(): string | undefined {
 		return this.#roomId;
 	}
@@ -204,10 +198,10 @@ class DeviceSensor {
 	}
 
 	/** Measures sources and shares them with a room. Call it while handling a tap, which permission prompts require. */
-	shareIn({ isKept, roomId, sources }: RoomShare): void {
+	shareIn({ roomId, sources }: RoomShare): void {
 		// The user has not agreed to share the other signals with this room.
 		if (roomId !== this.#roomId) for (const id of this.sharedSources) this.unshare(id);
-		if (roomId !== this.#roomId || isKept !== this.#isKept) this.#move(roomId, isKept);
+		this.moveTo(roomId);
 		for (const id of SOURCES)
 			if (sources.includes(id)) void this.#sensing.start(id).then(() => this.share(id));
 	}
@@ -264,25 +258,17 @@ class DeviceSensor {
 		this.#share.renew();
 	}
 
-	/** Adds the sensor to a room for as long as it is connected. Undefined means no room. */
-	visit(roomId: string | undefined): void {
-		if (roomId !== this.#roomId) this.#move(roomId, false);
+	/** Continues as the sensor of another room, or of none. The previous room keeps what it has received, for its reports. */
+	moveTo(roomId: string | undefined): void {
+		if (roomId === this.#roomId) return;
+		this.#roomId = roomId;
+		this.#isConsentPending = true;
+		this.#share.renew();
+		this.#reportRoom();
 	}
 
 	get #audience(): RoomAudience | undefined {
 		return this.#roomId === undefined ? undefined : acceptedAudience(this.#roomId);
-	}
-
-	#move(roomId: string | undefined, isKept: boolean): void {
-		if (this.#roomId !== undefined && !this.#isKept && this.isSharing)
-			roomApi.takeOut(this.#roomId, this.sensorId).catch(() => {
-				// Ignore the error. The room removes the sensor automatically after half a minute.
-			});
-		this.#roomId = roomId;
-		this.#isKept = isKept;
-		this.#isConsentPending = true;
-		this.#share.renew();
-		this.#reportRoom();
 	}
 
 	/**
@@ -293,10 +279,7 @@ class DeviceSensor {
 		const { roomId, sensorId } = this;
 		if (!this.#isConsentPending || !this.isSharing || roomId === undefined) return;
 		this.#isConsentPending = false;
-		const request = this.#isKept
-			? roomApi.bring(roomId, sensorId, this.#audience)
-			: sensorApi.changeSharing(sensorId, roomId, { paused: false, audience: this.#audience });
-		request.catch((error: unknown) => {
+		roomApi.bring(roomId, sensorId, this.#audience).catch((error: unknown) => {
 			this.#isConsentPending = true;
 			this.#problem = ApiError.from(error).message;
 		});
@@ -315,7 +298,7 @@ class DeviceSensor {
 		const roomId = this.#roomId;
 		const sources = untrack(() => this.sharedSources);
 		if (sources.length > 0)
-			sharingNow.setRoom(roomId === undefined ? undefined : { roomId, sources, isKept: this.#isKept });
+			sharingNow.setRoom(roomId === undefined ? undefined : { roomId, sources });
 		// Keep the offer to resume while the user only previews signals.
 		else if (sharingNow.roomId !== undefined) sharingNow.setRoom(undefined);
 	}

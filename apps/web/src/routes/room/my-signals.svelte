@@ -29,7 +29,7 @@ meeting.sensor = deviceSensor;
 
 function share(...sources: SourceId[]): void {
 	acceptAudience(room.id, room);
-	deviceSensor.shareIn({ roomId: room.id, isKept: true, sources });
+	deviceSensor.shareIn({ roomId: room.id, sources });
 }
 
 function toggle(id: SourceId, isOn: boolean): void {
@@ -71,13 +71,6 @@ function pause(): Promise<void> {
 	<p>Your camera stays off while this phone measures.</p>
 {/if}
 <p>Coherence needs the beat-to-beat intervals of a fingertip or a chest strap.</p>
-{#if isHere && !deviceSensor.isKept}
-	<p>
-		The room can read your signals only while you are connected, so they would be missing from the host's
-		report.
-	</p>
-	<button type="button" class="btn btn-primary" onclick={() => share()}>Include me in the report</button>
-{/if}
 {#if room.is_practice}
 	<p><ConsentText {room} /></p>
 {:else}

@@ -12,7 +12,7 @@ import { session } from "../../stores/session.svelte.ts";
 const reading = new Attempt();
 let rooms = $state.raw<readonly RoomView[]>();
 const roomParam = router.query.get("room");
-if (roomParam !== null) deviceSensor.visit(roomParam);
+if (roomParam !== null) deviceSensor.moveTo(roomParam);
 
 void reading.load(async () => {
 	rooms = await roomApi.mine();
@@ -40,7 +40,7 @@ const isBuffering = $derived(
 );
 
 function visit(id: string): void {
-	deviceSensor.visit(id === "" ? undefined : id);
+	deviceSensor.moveTo(id === "" ? undefined : id);
 	router.setQuery({ room: id });
 }
 </script>
@@ -82,8 +82,9 @@ function visit(id: string): void {
 {#if room}
 	<p class="text-soft">
 		<ConsentText {room} />
-		<a class="text-link underline" href={roomHref(room.id)}>Open {room.name}</a>
+		The room keeps access for its reports until you remove the sensor in My data.
 	</p>
+	<a class="text-link underline" href={roomHref(room.id)}>Open {room.name}</a>
 {:else if isNamed && !isElsewhere}
 	<p class="text-soft"><ConsentText room={undefined} /></p>
 {:else if isElsewhere}

@@ -21,7 +21,7 @@ type ProblemListener = (text: string, cause?: unknown) => void;
 export interface ShareIdentity {
 	readonly id: string;
 	readonly name: string;
-	/** The room that the sensor is in while it is connected. */
+	/** The room that the sensor joins. */
 	readonly roomId: string | undefined;
 	/** The room's settings that the user has seen. */
 	readonly audience?: RoomAudience | undefined;

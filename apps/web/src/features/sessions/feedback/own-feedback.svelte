@@ -100,7 +100,7 @@ function choose(chosen: FeedbackSource): void {
 	if (mayStore) return;
 	meeting.sensor = deviceSensor;
 	acceptAudience(room.id, shown);
-	deviceSensor.shareIn({ roomId: room.id, isKept: true, sources: ["feedback"] });
+	deviceSensor.shareIn({ roomId: room.id, sources: ["feedback"] });
 }
 
 const nameOf = ({ label, sensorId }: FeedbackSource): string =>
