@@ -65,6 +65,16 @@ describe("rows with one time", () => {
 	});
 });
 
+it.each(["memory", "disk_free", "cpu_usage", "pressure", "altitude"])("keeps all digits of %s", async (id) => {
+	const sent = [17_179_869_185, 101_325.25];
+	for (const [at, value] of sent.entries())
+		await server.request("/api/sensors/digits/data", {
+			method: "POST",
+			body: JSON.stringify({ timestamp: 1.7e12 + 1_000 * at, [id]: value }),
+		});
+	expect((await server.history("digits", id))!.v).toEqual(sent);
+});
+
 describe("an import into a sensor that has the signal", () => {
 	let days = 0;
 	/** Imports one column into a sensor, on a new day. */

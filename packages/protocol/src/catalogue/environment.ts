@@ -26,6 +26,7 @@ export const ENVIRONMENT: readonly AttributeType[] = [
 		keys: ["pressure"],
 		plausible: [260, 1260],
 		display: [960, 1050],
+		precision: 64,
 		hundredths: true,
 		aliases: ["barometer", "air_pressure"],
 	}),

@@ -7,6 +7,8 @@ const PERCENT = {
 	display: [0, 100],
 	intervalMs: 2000,
 	lens: "host",
+	// Under the same names, devices also send bytes and CPU time.
+	precision: 64,
 } satisfies ScalarOptions;
 
 /** Types for host computer metrics. */
@@ -19,10 +21,11 @@ export const HOST: readonly AttributeType[] = [
 		display: [0, 8],
 		intervalMs: 2000,
 		lens: "host",
+		precision: 64,
 		aliases: ["load_average"],
 	}),
 	scalar("disk", "Disk usage", "%", { ...PERCENT, intervalMs: 10_000, aliases: ["disk_usage"] }),
-	scalar("disk_free", "Free disk space", "GB", { digits: 1, intervalMs: 10_000, lens: "host" }),
+	scalar("disk_free", "Free disk space", "GB", { digits: 1, intervalMs: 10_000, lens: "host", precision: 64 }),
 	scalar("cpu_temperature", "CPU temperature", "°C", {
 		plausible: [-40, 125],
 		display: [20, 100],

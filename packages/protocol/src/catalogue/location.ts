@@ -29,6 +29,7 @@ export const LOCATION: readonly AttributeType[] = [
 		keys: ["altitude"],
 		digits: 0,
 		plausible: [-500, 20_000],
+		precision: 64,
 		intervalMs: 1000,
 		aliases: ["elevation"],
 	}),

@@ -10,7 +10,7 @@ const ROWS: readonly Row[] = [
 	["ph", "Acidity (pH)", null, { digits: 2, plausible: [0, 14], display: [6, 9] }],
 	["dissolved_oxygen", "Dissolved oxygen", "mg/L", { plausible: [0, 30], display: [0, 15] }],
 	["turbidity", "Turbidity", "NTU", { plausible: [0, 4000], display: [0, 20] }],
-	["depth", "Depth", "m", { plausible: [0, 11_000] }],
+	["depth", "Depth", "m", { plausible: [0, 11_000], precision: 64 }],
 	[
 		"light_par",
 		"Photosynthetic light (PAR)",
@@ -26,7 +26,7 @@ const ROWS: readonly Row[] = [
 	["wave_height", "Wave height", "m", { digits: 2, plausible: [0, 35], display: [0, 5] }],
 	["wind_speed", "Wind", "m/s", { plausible: [0, 120], display: [0, 25] }],
 	["solar_irradiance", "Solar irradiance", "W/m²", { digits: 0, plausible: [0, 1500], display: [0, 1200] }],
-	["fish_count", "Fish count", null, { digits: 0, plausible: [0, 1e6] }],
+	["fish_count", "Fish count", null, { digits: 0, plausible: [0, 1e6], precision: 64 }],
 	["species_diversity", "Species diversity", null, { digits: 2, plausible: [0, 1e4] }],
 	["coral_coverage", "Coral cover", "%", { plausible: [0, 100], display: [0, 100] }],
 	["algae_coverage", "Algae cover", "%", { plausible: [0, 100], display: [0, 100] }],

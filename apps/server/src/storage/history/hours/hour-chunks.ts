@@ -16,8 +16,6 @@ export const LAST = "t0 + dt[cardinality(dt)] * interval '1 millisecond'";
 
 /** A chunk with the additional columns needed to rewrite its row. */
 export interface HourChunk extends StoredChunk {
-	/** Which column holds the values: 32-bit floats, 64-bit floats or JSON. */
-	kind: 32 | 64 | "json";
 	/** Whether its row is packed. */
 	isPacked?: boolean;
 	/** NaN while unknown. */
@@ -136,11 +134,9 @@ async function* readChunks(
 }
 
 function decodeHourChunk(columns: readonly (Buffer | null)[]): HourChunk {
-	const [, , , v, w] = columns;
 	const [arrivedAt, clockSet, ...packed] = columns.slice(READ_FIELDS);
 	return {
 		...decodeChunk(columns, packed),
-		kind: v ? 32 : w ? 64 : "json",
 		isPacked: isPacked(packed),
 		arrivedMs: arrivedAt ? decodeTime(arrivedAt) : Number.NaN,
 		clockSetMs: clockSet ? clockSet.readDoubleBE() : 0,

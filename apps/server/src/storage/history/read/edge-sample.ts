@@ -55,7 +55,7 @@ async function edgeOfHour(
 ): Promise<EdgeSample | undefined> {
 	const seriesId = series.series_id;
 	const hours = await StoredHours.read(snapshot.client, seriesId, part.from, part.to);
-	const chunks = new SeriesChunks({ ...snapshot, seriesId, hours });
+	const chunks = new SeriesChunks({ ...snapshot, seriesId, hours, valueKind: series.value_kind });
 	const stride = series.value_kind === "jsonb" ? 1 : series.stride;
 	let found: EdgeSample | undefined;
 	const take = (t: number, values: ArrayLike<unknown>, at: number): void => {

@@ -49,6 +49,15 @@ describe("HistoryReader", () => {
 		await expect(reader.read(query)).resolves.toBeUndefined();
 	});
 
+	it("continues a series of 32 bits with 64, and keeps its unit and its earlier values", async () => {
+		const sensor = history.newSensor();
+		const memory = { ...ECG, attributeId: "memory", attributeType: "memory", unit: "B" };
+		sensor.series(memory).append(T, 41.3);
+		await history.pool.drain();
+		sensor.series({ ...memory, unit: null, precision: 64 }).append(T + 4, 17_179_869_185);
+		expect(await read(sensor, "memory", T, T + 4)).toMatchObject({ unit: "B", v: [41.3, 17_179_869_185] });
+	});
+
 	it("returns no points for an empty range", async () => {
 		const sensor = history.newSensor();
 		sensor.series(ECG).append(T, 1);

@@ -145,7 +145,7 @@ async function readSeries(
 ): Promise<HistoryResponse> {
 	const seriesId = series.series_id;
 	const hours = await StoredHours.read(client, seriesId, range.from, range.to);
-	const chunks = new SeriesChunks({ client, seriesId, hours, obtain });
+	const chunks = new SeriesChunks({ client, seriesId, hours, obtain, valueKind: series.value_kind });
 	const run = await readRange(client, series, chunks, range);
 	const starts = { from: hours.earliestStart(range.from), to: range.to };
 	// Without a sample in the range, the newest chunk is an earlier one, which the caller may not be allowed to read.

@@ -5,6 +5,7 @@ import { afterEdit } from "../edit-layers.ts";
 import { type HourChunk, inSlices, readWithin } from "../hours/hour-chunks.ts";
 import { strideOf } from "../hours/merge-chunks.ts";
 import { storePieces } from "../hours/split-chunks.ts";
+import { sentDecimal } from "../packing/sent-decimal.ts";
 import { addEdit, type Edit, type EditTransaction, markUndone, nextLayer } from "./edit-list.ts";
 import { discardRollups, type EditableRange } from "./editable-range.ts";
 import {
@@ -24,9 +25,6 @@ export interface Rescale extends RemovalRange, Scale {
 
 /** Maximum number of rescalings of one signal that can be undone. Each stores a copy, which no quota counts. */
 const MAX_COPIES = 5;
-
-/** The digits of a decimal that survive being stored with 32 bits, and the digits that identify any such number. */
-const DECIMAL_DIGITS = { safe: 6, max: 9 } as const;
 
 /**
  * Rescales all samples in a range, including the hidden ones, and adds the entry for it. Rounding has no inverse, so a
@@ -185,16 +183,6 @@ function rescaled(value: number, { kind }: HourChunk, scale: Scale): number {
 	const result = kind === 32 ? Math.fround(scaled(sentDecimal(value), scale)) : scaled(value, scale);
 	if (Number.isFinite(result)) return result;
 	throw new SensoctoError("conflict", { received: phrase`a rescaled value is too large to be stored` });
-}
-
-/** Returns the shortest decimal that rounds to a 32-bit float. */
-function sentDecimal(value: number): number {
-	if (Number.isInteger(value)) return value;
-	for (let digits = DECIMAL_DIGITS.safe; digits < DECIMAL_DIGITS.max; digits++) {
-		const decimal = Number(value.toPrecision(digits));
-		if (Math.fround(decimal) === value) return decimal;
-	}
-	return value;
 }
 
 async function newSeriesId(client: pg.ClientBase): Promise<number> {

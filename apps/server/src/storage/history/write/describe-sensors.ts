@@ -194,7 +194,7 @@ async function upsertAttributes(
 	// A device can send before its sensor's stored units have been loaded, for example during an outage.
 	const updated = of("n").replace(
 		"n.unit",
-		"coalesce(n.unit, case when a.value_kind = n.value_kind then a.unit end)",
+		"coalesce(n.unit, case when a.value_kind = n.value_kind or a.attribute_type = n.attribute_type then a.unit end)",
 	);
 	await client.query(
 		`insert into sensor_attributes (id, sensor_id, attribute_id, ${names.join(", ")})
