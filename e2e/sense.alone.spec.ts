@@ -191,7 +191,9 @@ test("a room link adds the phone to the room, which keeps its samples after it h
 	await expect(page.getByTestId("consent")).toContainText("All people in this room");
 	await page.getByTestId("source-motion").getByRole("button", { name: "Share", exact: true }).click();
 	const inRoom = async () =>
-		(await platform.api<{ room: { sensors: { sensor_id: string }[] } }>(`/api/rooms/${room.id}`)).room.sensors.map(({ sensor_id }) => sensor_id);
+		(
+			await platform.api<{ room: { sensors: { sensor_id: string }[] } }>(`/api/rooms/${room.id}`)
+		).room.sensors.map(({ sensor_id }) => sensor_id);
 	await expect.poll(inRoom).toHaveLength(1);
 	const ids = await inRoom();
 	const connected = async () =>

@@ -65,15 +65,18 @@ describe("rows with one time", () => {
 	});
 });
 
-it.each(["memory", "disk_free", "cpu_usage", "pressure", "altitude"])("keeps all digits of %s", async (id) => {
-	const sent = [17_179_869_185, 101_325.25];
-	for (const [at, value] of sent.entries())
-		await server.request("/api/sensors/digits/data", {
-			method: "POST",
-			body: JSON.stringify({ timestamp: 1.7e12 + 1_000 * at, [id]: value }),
-		});
-	expect((await server.history("digits", id))!.v).toEqual(sent);
-});
+it.each(["memory", "disk_free", "cpu_usage", "pressure", "altitude"])(
+	"keeps all digits of %s",
+	async (id) => {
+		const sent = [17_179_869_185, 101_325.25];
+		for (const [at, value] of sent.entries())
+			await server.request("/api/sensors/digits/data", {
+				method: "POST",
+				body: JSON.stringify({ timestamp: 1.7e12 + 1_000 * at, [id]: value }),
+			});
+		expect((await server.history("digits", id))!.v).toEqual(sent);
+	},
+);
 
 describe("an import into a sensor that has the signal", () => {
 	let days = 0;
@@ -500,7 +503,9 @@ describe("an imported ECG", () => {
 
 	it("loses the beats after samples that are marked as missing, until that is undone", async () => {
 		// The first code is at 5 s, and the second at 50 s.
-		const rows = [...calm, ...calm].map((mv, n) => `${START + 4 * n},${n === 1_250 || n === 12_500 ? 4.5 : mv}`);
+		const rows = [...calm, ...calm].map(
+			(mv, n) => `${START + 4 * n},${n === 1_250 || n === 12_500 ? 4.5 : mv}`,
+		);
 		await send({ "coded.csv": `time,ecg\n${rows.join("\n")}` }, { sensor: "coded" });
 		const seconds = async (attribute: string) => {
 			const { dt, t0 } = (await server.history("coded", attribute))!;

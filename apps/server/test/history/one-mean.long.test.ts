@@ -129,11 +129,17 @@ it.each([
 
 it("fills the steps between two samples, but none of an outage", async () => {
 	const samples = [...run(0, 30, 60, (at) => at), ...run(5 * 3_600, 30, 60, () => 99)];
-	await owner.feed("outage", `time_ms,level\n${samples.map(([s, v]) => `${FROM + 1_000 * s},${v}`).join("\n")}`);
+	await owner.feed(
+		"outage",
+		`time_ms,level\n${samples.map(([s, v]) => `${FROM + 1_000 * s},${v}`).join("\n")}`,
+	);
 	const steps = async (fromS: number, toS: number) => {
 		const range = `from=${FROM + 1_000 * fromS}&to=${FROM + 1_000 * toS - 1}`;
 		const { body } = await owner.send("GET", `/api/export?sensors=outage&every_ms=30000&${range}`);
-		const rows: string[] = body.trim().split("\r\n").filter((line: string) => /^\d/.test(line));
+		const rows: string[] = body
+			.trim()
+			.split("\r\n")
+			.filter((line: string) => /^\d/.test(line));
 		return rows.map((row) => row.split(",")[2]);
 	};
 	expect(await steps(28 * 60, 31 * 60)).toEqual(["28", "28", "29", "NaN", "NaN", "NaN"]);

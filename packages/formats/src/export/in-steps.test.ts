@@ -43,12 +43,12 @@ it("weights the values of an irregular signal by how long they held, for any pag
 					const held = Array.from({ length: label + everyMs - start }, (_, ms) => {
 						const [t, v] = all.findLast(([time]) => time <= start + ms) ?? [];
 						const [next] = all.find(([time]) => time > start + ms) ?? [];
- return next - t <= gapMs ? v : Number.NaN;
+						return next - t <= gapMs ? v : Number.NaN;
 					}).filter((v) => !Number.isNaN(v));
 					// A step in which nothing holds can still have a sample before a gap.
- const inside = all.filter(([t, v]) => t >= start && t < label + everyMs && !Number.isNaN(v));
- const counted = held.length > 0 ? held : inside.map(([, v]) => v);
- return counted.reduce((sum, v) => sum + v, 0) / counted.length;
+					const inside = all.filter(([t, v]) => t >= start && t < label + everyMs && !Number.isNaN(v));
+					const counted = held.length > 0 ? held : inside.map(([, v]) => v);
+					return counted.reduce((sum, v) => sum + v, 0) / counted.length;
 				});
 				expect(await resampled(exportedSignal(all, {}, page), steps, gapMs)).toEqual({ times, values });
 			},

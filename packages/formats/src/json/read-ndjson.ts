@@ -88,7 +88,10 @@ export async function* readNdjson(
 	let at = 0;
 	let clock: LocalClock | undefined;
 	let startMs: number | undefined;
-	const inStatedZone = stampReader({ kind: "field", field: { ...ZONED_TIME, stated: { file: file.name } } }, Number);
+	const inStatedZone = stampReader(
+		{ kind: "field", field: { ...ZONED_TIME, stated: { file: file.name } } },
+		Number,
+	);
 	const zonedTime = (value: unknown, zone: unknown): number | undefined => {
 		const time = timeOf(value);
 		if (time === undefined || !isLocalTime(value)) return time;
@@ -178,7 +181,8 @@ export async function* readNdjson(
 							]);
 			if (typeof row.attribute_id === "string" && origins.length === 0)
 				for (const key in row)
-					if (key !== timeName && key !== zoneName && !MEASUREMENT.has(key) && unused.size < 20) unused.add(key.slice(0, 40));
+					if (key !== timeName && key !== zoneName && !MEASUREMENT.has(key) && unused.size < 20)
+						unused.add(key.slice(0, 40));
 			if (row.attribute_id === undefined)
 				for (const entry of values.flatMap(nestedNumbers)) values.push(entry);
 			for (const [name, value] of values) {

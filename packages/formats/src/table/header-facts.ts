@@ -58,7 +58,8 @@ export function statedStart(line: string): string | undefined {
 /** Returns the name of the zone that a line states. A description such as `(UTC+01:00) Berlin` is no name. */
 export function statedZoneName(line: string): string | undefined {
 	const { label = "", value = "" } = factOf(line) ?? {};
-	const isName = isZoneName(value) || (/^(?:(?:UTC|GMT) )?\S+$/.test(value) && zoneOfName(value) !== undefined);
+	const isName =
+		isZoneName(value) || (/^(?:(?:UTC|GMT) )?\S+$/.test(value) && zoneOfName(value) !== undefined);
 	return isName && isZoneField(label) ? value : undefined;
 }
 

@@ -27,8 +27,9 @@ export function suggestTiming(
 	const { chosen, column, file, head, reading } = sample;
 	const startText = typeof chosen.start === "number" ? column(chosen.start)[0] : undefined;
 	const startMs = (): number =>
-		(reading.givenStart() ?? dateOf(startText ?? head.start, sample, time?.columns) ?? reading.startOf(file)) +
-		head.offsetMs;
+		(reading.givenStart() ??
+			dateOf(startText ?? head.start, sample, time?.columns) ??
+			reading.startOf(file)) + head.offsetMs;
 	if (time === null) {
 		const rateHz = reading.givenRate(file, head.rateHz) ?? head.rateHz;
 		if (rateHz === null) return beatTiming(sample, startMs);

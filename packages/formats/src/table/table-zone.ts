@@ -4,7 +4,10 @@ import { hasZoneSuffix, zoneNameInTitle, zoneOfName } from "../time/zone-names.t
 import type { TableSample } from "./table-layout.ts";
 
 /** Returns the name of the zone that the headers of some columns state, or else a line above the table. */
-export function zoneNameOf({ head, names, units }: TableSample, columns: readonly number[]): string | undefined {
+export function zoneNameOf(
+	{ head, names, units }: TableSample,
+	columns: readonly number[],
+): string | undefined {
 	return columns.map((at) => zoneNameInTitle(names[at]!, units[at]!)).find(Boolean) ?? head.zone;
 }
 
@@ -35,7 +38,16 @@ export function tableZone(
 		return { zone: choice ?? statedZone(titles.join()) ?? "UTC", zoneColumn };
 	}
 	const name = hasChoice ? undefined : zoneNameOf(sample, columns);
-	const stated = { file, hasChoice, name: isLocal ? name : undefined, hasSuffix: !hasChoice && hasZoneSuffix(text) };
+	const stated = {
+		file,
+		hasChoice,
+		name: isLocal ? name : undefined,
+		hasSuffix: !hasChoice && hasZoneSuffix(text),
+	};
 	const isStated = zoneColumn !== null || stated.name !== undefined || stated.hasSuffix;
-	return { zone: choice ?? zoneOfName(name ?? "") ?? "UTC", zoneColumn, stated: isStated ? stated : undefined };
+	return {
+		zone: choice ?? zoneOfName(name ?? "") ?? "UTC",
+		zoneColumn,
+		stated: isStated ? stated : undefined,
+	};
 }

@@ -93,7 +93,11 @@ export function findTimeColumn(sample: TableSample): TimeColumn | null {
 				ones.length >= 0.9 * (texts.length - 1),
 			noteAssumptions: () => {
 				for (const { cells, field } of used)
-					noteAssumptions(cells, sample, field.zone !== "UTC" || (field.zoneColumn ?? field.stated) !== undefined);
+					noteAssumptions(
+						cells,
+						sample,
+						field.zone !== "UTC" || (field.zoneColumn ?? field.stated) !== undefined,
+					);
 				const isGuess = sample.chosen.time === undefined && !isDateAndTime(sample, all);
 				if (columns.length > 1 && isGuess) noteCombined(sample, columns);
 				if (used.length === 1 && next?.rank === best.rank && next.texts.join() !== texts.join())
@@ -176,7 +180,11 @@ export function findUntitledTime(sample: TableSample): TimeColumn | null {
  *
  * @param columns the time columns, whose headers can state the date's zone
  */
-export function dateOf(text: string | null, sample: TableSample, columns: readonly number[] = []): number | undefined {
+export function dateOf(
+	text: string | null,
+	sample: TableSample,
+	columns: readonly number[] = [],
+): number | undefined {
 	if (text === null) return undefined;
 	const { file, reading } = sample;
 	const { options } = reading;
@@ -184,8 +192,16 @@ export function dateOf(text: string | null, sample: TableSample, columns: readon
 	if (cells === undefined || "ambiguous" in cells || cells.kind === "relative") return undefined;
 	const name = options.zone === undefined && cells.kind === "local" ? zoneNameOf(sample, columns) : undefined;
 	noteAssumptions(cells, sample, name !== undefined);
-	const field = { parts: sourceOf(0).parts, notation: cells, isPerPacket: false, zone: options.zone ?? "UTC", zoneColumn: null };
-	return stampReader({ kind: "field", field: { ...field, stated: { file, name } } }, Number)([text]) || undefined;
+	const field = {
+		parts: sourceOf(0).parts,
+		notation: cells,
+		isPerPacket: false,
+		zone: options.zone ?? "UTC",
+		zoneColumn: null,
+	};
+	return (
+		stampReader({ kind: "field", field: { ...field, stated: { file, name } } }, Number)([text]) || undefined
+	);
 }
 
 /** Returns the columns and groups of columns that could contain a time. */

@@ -106,7 +106,9 @@ function fieldReader(field: TimeField, number: ReadNumber, maxZones = MAX_ZONES)
 	return (cells) => {
 		last = text(cells) || (isPerPacket ? last : "");
 		const name =
-			(stated?.hasSuffix && zoneNameInTime(last)) || (zoneColumn !== null && cells[zoneColumn]?.trim()) || stated?.name;
+			(stated?.hasSuffix && zoneNameInTime(last)) ||
+			(zoneColumn !== null && cells[zoneColumn]?.trim()) ||
+			stated?.name;
 		if (!name) return read(last);
 		if (!zoned.has(name) && zoned.size < maxZones)
 			zoned.set(name, stated === undefined ? inChosenField(name) : inStated(name, stated));

@@ -25,7 +25,12 @@ export const HOST: readonly AttributeType[] = [
 		aliases: ["load_average"],
 	}),
 	scalar("disk", "Disk usage", "%", { ...PERCENT, intervalMs: 10_000, aliases: ["disk_usage"] }),
-	scalar("disk_free", "Free disk space", "GB", { digits: 1, intervalMs: 10_000, lens: "host", precision: 64 }),
+	scalar("disk_free", "Free disk space", "GB", {
+		digits: 1,
+		intervalMs: 10_000,
+		lens: "host",
+		precision: 64,
+	}),
 	scalar("cpu_temperature", "CPU temperature", "°C", {
 		plausible: [-40, 125],
 		display: [20, 100],

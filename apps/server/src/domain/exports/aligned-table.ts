@@ -73,8 +73,7 @@ export async function alignSignals(
 		aligned.push({
 			signal,
 			ranges: own === undefined ? [] : [{ from: whole.from - gapMs, to: readTo }],
-			align: (read) =>
-				inSteps(sinceOrigin(read, originMs), within, holdsUntil),
+			align: (read) => inSteps(sinceOrigin(read, originMs), within, holdsUntil),
 		});
 	}
 	return aligned;

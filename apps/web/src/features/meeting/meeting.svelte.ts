@@ -167,8 +167,7 @@ class Meeting {
 		if (isSending || this.#sources.length > 0) this.open(room);
 		void this.#measuring.then(() => {
 			const sources = this.#sources.filter((id) => this.sensor?.view(id).phase === "on");
-			if (this.roomId === room.id && sources.length > 0)
-				this.sensor!.shareIn({ roomId: room.id, sources });
+			if (this.roomId === room.id && sources.length > 0) this.sensor!.shareIn({ roomId: room.id, sources });
 		});
 	}
 

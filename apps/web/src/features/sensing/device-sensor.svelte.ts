@@ -297,8 +297,7 @@ class DeviceSensor {
 	#reportRoom(): void {
 		const roomId = this.#roomId;
 		const sources = untrack(() => this.sharedSources);
-		if (sources.length > 0)
-			sharingNow.setRoom(roomId === undefined ? undefined : { roomId, sources });
+		if (sources.length > 0) sharingNow.setRoom(roomId === undefined ? undefined : { roomId, sources });
 		// Keep the offer to resume while the user only previews signals.
 		else if (sharingNow.roomId !== undefined) sharingNow.setRoom(undefined);
 	}

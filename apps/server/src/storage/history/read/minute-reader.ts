@@ -76,7 +76,13 @@ export class MinuteReader {
 		const client = this.#client;
 		const seriesId = this.#series.series_id;
 		const hours = await StoredHours.read(client, seriesId, from, to);
-		return new SeriesChunks({ client, seriesId, hours, obtain: this.#obtain, valueKind: this.#series.value_kind });
+		return new SeriesChunks({
+			client,
+			seriesId,
+			hours,
+			obtain: this.#obtain,
+			valueKind: this.#series.value_kind,
+		});
 	}
 
 	/** Returns a time in the first or last minute that has a known value. The ranges must be in order. */

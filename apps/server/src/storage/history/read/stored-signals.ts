@@ -101,7 +101,13 @@ export async function* readSignal(
 			const { isLast, page, to } = await reader.runQueued(sensor_id, async (client, obtain) => {
 				const to = isStrict ? await endOfPage(client, series_id, longest, pageSamples) : longest.to;
 				const own = await StoredHours.read(client, series_id, from, to);
-				const chunks = new SeriesChunks({ client, seriesId: series_id, hours: own, obtain, valueKind: signal.value_kind });
+				const chunks = new SeriesChunks({
+					client,
+					seriesId: series_id,
+					hours: own,
+					obtain,
+					valueKind: signal.value_kind,
+				});
 				const expected = Math.min(MAX_EXPECTED, ((to - from) * (signal.sampling_rate_hz ?? 0)) / 1_000);
 				if (lists === undefined || !isBorrowed)
 					lists = listsFor(signal, (lastCount || Math.ceil(expected)) + 1_024);

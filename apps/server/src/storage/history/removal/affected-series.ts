@@ -62,7 +62,10 @@ export function derivedIds(attributeId: string | null, signals: readonly SignalS
 export function affectedRange(edited: EditedSamples, signal: Signal): RemovalRange | undefined {
 	const { attributeId, fromMs, toMs } = edited;
 	if (edited.derivedIds.includes(signal.attribute_id))
-		return { fromMs, toMs: later(toMs, SHORT_WINDOW_TYPES.includes(signal.attribute_type) ? SHORT_REACH_MS : REACH_MS) };
+		return {
+			fromMs,
+			toMs: later(toMs, SHORT_WINDOW_TYPES.includes(signal.attribute_type) ? SHORT_REACH_MS : REACH_MS),
+		};
 	return attributeId === null || attributeId === signal.attribute_id ? { fromMs, toMs } : undefined;
 }
 
@@ -85,7 +88,9 @@ export async function affectedSeries(
 	const edited = { ...selected, derivedIds: derivedIds(selected.attributeId, signals) };
 	const affected = new Map<number, RemovalRange[]>();
 	for (const signal of signals) {
-		const ranges = parts.flatMap(({ fromMs, toMs }) => affectedRange({ ...edited, fromMs, toMs }, signal) ?? []);
+		const ranges = parts.flatMap(
+			({ fromMs, toMs }) => affectedRange({ ...edited, fromMs, toMs }, signal) ?? [],
+		);
 		if (ranges.length > 0) affected.set(signal.series_id, ranges);
 	}
 	if (!signals.some((each) => affected.has(each.series_id) && SOURCE_TYPES.includes(each.attribute_type)))
@@ -100,10 +105,12 @@ export async function affectedSeries(
 		[sensorId],
 	);
 	// A backlog looks like a slow clock, so the range covers both readings of the offset.
-	const reach = mergeRanges(parts.map(({ fromMs, toMs }) => ({
-		from: Math.floor(fromMs + Math.min(offsetMs, 0)),
-		to: later(toMs, Math.max(maxOffsetMs, 0) + REACH_MS),
-	})));
+	const reach = mergeRanges(
+		parts.map(({ fromMs, toMs }) => ({
+			from: Math.floor(fromMs + Math.min(offsetMs, 0)),
+			to: later(toMs, Math.max(maxOffsetMs, 0) + REACH_MS),
+		})),
+	);
 	for (const [seriesId, own] of Map.groupBy(periods, ({ series_id }) => series_id)) {
 		const ranges = intersectRanges(mergeRanges(own), reach);
 		affected.set(

@@ -33,12 +33,21 @@ interface Move {
 type Matcher = (chunk: HourChunk) => (index: number) => boolean;
 
 /** Moves the samples whose numbers are all within a range of values to a hidden series. */
-export function moveValuesOut(transaction: EditTransaction, move: Move, times: RemovalRange, values: ValueRange): Promise<MovedSamples> {
+export function moveValuesOut(
+	transaction: EditTransaction,
+	move: Move,
+	times: RemovalRange,
+	values: ValueRange,
+): Promise<MovedSamples> {
 	return moveMatching(transaction, move, times, (chunk) => matcherOf(chunk, values));
 }
 
 /** Moves the samples of many time ranges to a hidden series. Unlike `moveOut`, it needs no queries per range. */
-export async function moveTimesOut(transaction: EditTransaction, move: Move, times: readonly RemovalRange[]): Promise<void> {
+export async function moveTimesOut(
+	transaction: EditTransaction,
+	move: Move,
+	times: readonly RemovalRange[],
+): Promise<void> {
 	const ranges = mergeRanges(times.map(({ fromMs, toMs }) => ({ from: fromMs, to: toMs })));
 	if (ranges.length === 0) return;
 	const whole = { fromMs: ranges[0]!.from, toMs: ranges.at(-1)!.to };

@@ -108,14 +108,21 @@ export class Removals implements Worker {
 				throw new SensoctoError("attribute_not_found", { attribute_id: request.attributeId });
 			const removal = await insertRemoval(client, request, now);
 			const [hidden] = await hiddenSeries(client, removal, [seriesId]);
-			const { parts, ...moved } = await moveValuesOut(transaction, { from: seriesId, to: hidden!.kept_as }, request, values);
+			const { parts, ...moved } = await moveValuesOut(
+				transaction,
+				{ from: seriesId, to: hidden!.kept_as },
+				request,
+				values,
+			);
 			if (moved.samples === 0)
 				throw new SensoctoError("conflict", {
 					received: phrase`no sample in the time range has such a value`,
 				});
 			const affected = await affectedSeries(client, request, parts);
 			affected.delete(seriesId);
-			for (const { kept_as: to, series_id: from } of await hiddenSeries(client, removal, [...affected.keys()]))
+			for (const { kept_as: to, series_id: from } of await hiddenSeries(client, removal, [
+				...affected.keys(),
+			]))
 				await moveTimesOut(transaction, { from, to }, affected.get(from)!);
 			await addEdit(transaction, { ...removal, ...moved, kind: "mark", undoUntil: removal.purgeAt });
 			return { ...removal, ...moved };

@@ -124,7 +124,12 @@ async function adoptOne(
 	client: pg.ClientBase,
 	{ attributeId, obtain, rateHz, rowId, series }: Adoption,
 ): Promise<number> {
-	const { rows } = await client.query<{ series_id: number; is_same: boolean; widens: boolean; units: (string | null)[] }>(
+	const { rows } = await client.query<{
+		series_id: number;
+		is_same: boolean;
+		widens: boolean;
+		units: (string | null)[];
+	}>(
 		`select a.series_id, (a.value_kind, a.stride) is not distinct from (n.value_kind, n.stride) as is_same,
 			(a.attribute_type, a.stride, a.value_kind, n.value_kind) = (n.attribute_type, n.stride, 'float4', 'float8') as widens,
 			array[a.unit, n.unit] as units
@@ -149,7 +154,10 @@ async function adoptOne(
 			received: phrase`the sensor has values of another kind or unit under ${attributeId}: choose another sensor`,
 		});
 	if (known.widens)
-		await client.query("update sensor_attributes set value_kind = 'float8', updated_at = now() where series_id = $1", [known.series_id]);
+		await client.query(
+			"update sensor_attributes set value_kind = 'float8', updated_at = now() where series_id = $1",
+			[known.series_id],
+		);
 	// The first stated unit labels a signal that has none.
 	if (before !== next)
 		await client.query("update sensor_attributes set unit = $1, updated_at = now() where series_id = $2", [
