@@ -78,6 +78,14 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
 		],
 	},
 	{
+		kind: "not in the manual",
+		reason: "The same measures of a trend are now listed as properties, beside that of a feedback.",
+		lines: [
+			"OpenAPI: routes .GET /api/progress*.measures.propertyNames: * → nothing",
+			"OpenAPI: routes .GET /api/progress*.measures.additionalProperties: * → nothing",
+		],
+	},
+	{
 		kind: "corrected result",
 		reason: "An access token has no expiry unless its owner chooses one.",
 		lines: ["OpenAPI: routes .POST /api/me/tokens.body*.days.default: 14 → *"],
