@@ -11,7 +11,7 @@ import { afterAll, beforeAll, expect, vi } from "vitest";
 import { Caller } from "../access-fixture.ts";
 import { type Route, routesOf } from "../access-model/routes.ts";
 import { SteppedServer } from "./stepped-server.ts";
-import { TwinRun } from "./twin-run.ts";
+import { SUPERSEDED, TwinRun } from "./twin-run.ts";
 
 vi.setConfig({ testTimeout: 900_000 });
 
@@ -52,7 +52,8 @@ export async function expectTwins(
 	const [one, other] = runs.map(({ received }) => Map.groupBy(received, ([source]) => source));
 	const differences = [...new Set([...one!.keys(), ...other!.keys()])].flatMap((source) => {
 		const [a, b] = [String(one!.get(source)), String(other!.get(source))];
-		if (a === b) return [];
+		const wasAborted = source.startsWith(SUPERSEDED) && !(one!.has(source) && other!.has(source));
+		if (a === b || wasAborted) return [];
 		let at = 0;
 		while (a[at] === b[at]) at++;
 		return [source, ...[a, b].map((text) => text.slice(Math.max(0, at - 100), at + 60))].join("\n  ");

@@ -25,6 +25,9 @@ const GENERATED = [
 	/"id":"\d+"(?=,"user_agent")/g,
 ];
 
+/** Starts the source of a link's read that raced with the next change. That change aborts the read if it is still running. */
+export const SUPERSEDED = "superseded";
+
 /** Routes whose responses are random or never end. */
 const UNCOMPARABLE = ["/api/rooms/:id/ticket", "/api/stream"];
 
@@ -464,11 +467,14 @@ export class TwinRun {
 	async #collectPushes(): Promise<void> {
 		for (const [index, { socket }] of this.#holders.entries()) {
 			await push(socket, "phoenix", "heartbeat");
-			for (const { event, payload } of socket.received.all.splice(0))
-				this.#add(
-					`link ${index} ${event} ${(payload as Answer["body"]).track ?? ""}`,
-					JSON.stringify(payload),
-				);
+			const frames = socket.received.all.splice(0);
+			let laterViews = frames.filter(({ event }) => event === "view").length;
+			for (const { event, payload } of frames) {
+				if (event === "view") laterViews--;
+				const { now, track = "" } = payload as Answer["body"];
+				const race = event === "track" && laterViews > 0 ? `${SUPERSEDED} ${laterViews} ${now} ` : "";
+				this.#add(`${race}link ${index} ${event} ${track}`, JSON.stringify(payload));
+			}
 		}
 		if (this.#viewer === undefined) return;
 		await push(this.#viewer, "phoenix", "heartbeat");
