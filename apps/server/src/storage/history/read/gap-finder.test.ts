@@ -46,3 +46,12 @@ it.each([
 		).toEqual([expect.closeTo(960, -2)]);
 	}),
 );
+
+it("finds a loss among packets whose jitter adds up to more than its length", () => {
+	const times = Array.from({ length: 7_200 }, (_, index) => {
+		const packet = Math.floor(index / 12);
+		return 48 * packet + [0, 30, 20, 10][packet % 4]! + (index % 12) / 100;
+	});
+	times.splice(3_600, 96);
+	expect(lengthsOf(times, 12)).toEqual([expect.closeTo(422, -1)]);
+});

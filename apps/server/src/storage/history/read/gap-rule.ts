@@ -35,7 +35,7 @@ export function isGap(arrivals: Arrivals, index: number, expectedGapMs: number):
 	const after = countSimilar(all, index + 1, end, ms);
 	const isUsual = 2 * before > index - start || 2 * after > end - index - 1;
 	if (isUsual && (before + after > 1 || ms <= expectedGapMs)) return false;
-	return ms > MAX_LATE_MS || lacksSamples(arrivals, index, start, end);
+	return ms > MAX_LATE_MS || lacksSamples(arrivals, index);
 }
 
 function countSimilar(all: readonly number[], start: number, end: number, ms: number): number {
@@ -44,12 +44,23 @@ function countSimilar(all: readonly number[], start: number, end: number, ms: nu
 	return count;
 }
 
-function lacksSamples({ ms, samples }: Arrivals, index: number, start: number, end: number): boolean {
-	const stepMs = median(ms.slice(start, end).map((each, at) => each / samples[start + at]!));
-	let lateMs = ms[index]! - samples[index]! * stepMs;
-	for (let at = Math.max(0, index - JUDGED_FROM); at < Math.min(ms.length, index + JUDGED_FROM); at += 1) {
-		const earlyMs = samples[at]! * stepMs - ms[at]!;
-		if (at !== index && earlyMs > ROUNDING_MS) lateMs -= earlyMs;
-	}
-	return lateMs > (GAP_INTERVALS - 1) * stepMs;
+function lacksSamples({ ms, samples }: Arrivals, index: number): boolean {
+	const [start, end] = [Math.max(0, index - JUDGED_FROM), Math.min(ms.length, index + JUDGED_FROM)];
+	const steps = ms.slice(start, end).map((each, at) => each / samples[start + at]!);
+	const nearMs = median(steps.slice(Math.max(0, index - start - NEIGHBOURS), index - start + 1 + NEIGHBOURS));
+	// Jitter distorts the median of a few intervals, whereas the distant ones may have another rate.
+	const stepMs = median(
+		steps.filter((each) => each <= GAP_INTERVALS * nearMs && GAP_INTERVALS * each >= nearMs),
+	);
+	const earlyMs = (at: number): number => samples[at]! * stepMs - ms[at]!;
+	/** Returns the most time that a run of intervals makes up. Its late ones count too, or jitter would add up and hide a loss. */
+	const madeUpMs = (from: number, until: number): number => {
+		let [runMs, mostMs] = [0, 0];
+		for (let at = from; at < until; at += 1) {
+			if (Math.abs(earlyMs(at)) > ROUNDING_MS) runMs = Math.max(0, runMs + earlyMs(at));
+			mostMs = Math.max(mostMs, runMs);
+		}
+		return mostMs;
+	};
+	return -earlyMs(index) - madeUpMs(start, index) - madeUpMs(index + 1, end) > (GAP_INTERVALS - 1) * stepMs;
 }
