@@ -5,7 +5,7 @@ const MAIN = "/etc/caddy/Caddyfile";
 const SITE = "/etc/sensocto/Caddyfile";
 const IMPORT = `import ${SITE}`;
 /** The block of global options, which has no address. */
-const OPTIONS_BLOCK = /^\{\n([\s\S]*?)^\}\n+/;
+const OPTIONS_BLOCK = /^\{\n([\s\S]*?)^\}\n+/m;
 /** The global option that keeps URLs out of the log. */
 const LOG_OPTION = "log sensocto";
 
