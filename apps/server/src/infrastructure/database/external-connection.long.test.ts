@@ -15,10 +15,13 @@ const openssl = findProgram("openssl");
 /** The account that `launchPostgres` uses when the tests run as root. */
 const NOBODY = 65_534;
 
-/** Creates a self-signed certificate. */
-function makeCertificate(directory: string, name: string): string {
+const keyOf = (certificate: string): string => certificate.replace(/crt$/, "key");
+
+/** Creates a certificate, which is self-signed unless it has an issuer. */
+function makeCertificate(directory: string, name: string, issuer?: string): string {
 	const [certificate, key] = [path.join(directory, `${name}.crt`), path.join(directory, `${name}.key`)];
 	const subject = ["-subj", `/CN=${name}`, "-addext", `subjectAltName=DNS:${name}`, "-days", "2"];
+	if (issuer !== undefined) subject.push("-CA", issuer, "-CAkey", keyOf(issuer));
 	const made = spawnSync(
 		openssl!,
 		["req", "-x509", "-newkey", "rsa:2048", "-nodes", "-keyout", key, "-out", certificate, ...subject],
@@ -30,18 +33,18 @@ function makeCertificate(directory: string, name: string): string {
 	return certificate;
 }
 
-/** Returns a revocation list of a self-signed certificate, which is empty or lists that certificate. */
-function revocationList(certificate: string, isRevoked: boolean): string {
+/** Returns a revocation list of an authority, which is empty or lists one certificate. */
+function revocationList(certificate: string, revoked?: string): string {
 	const [config, index] = [`${certificate}.cnf`, `${certificate}.index`];
 	writeFileSync(index, "");
 	writeFileSync(
 		config,
 		`[ca]\ndefault_ca=own\n[own]\ndatabase=${index}\ndefault_md=sha256\ndefault_crl_days=1\n`,
 	);
-	const signer = ["-config", config, "-cert", certificate, "-keyfile", certificate.replace(/crt$/, "key")];
+	const signer = ["-config", config, "-cert", certificate, "-keyfile", keyOf(certificate)];
 	const run = (...args: string[]) =>
 		execFileSync(openssl!, ["ca", ...signer, ...args], { stdio: "pipe" }).toString();
-	if (isRevoked) run("-revoke", certificate);
+	if (revoked !== undefined) run("-revoke", revoked);
 	return run("-gencrl");
 }
 
@@ -149,13 +152,20 @@ describe.skipIf(openssl === undefined)("connections to an external database by U
 			const lists = path.join(directory, name);
 			mkdirSync(lists);
 			const file = path.join(lists, "lists.pem");
-			writeFileSync(file, revocationList(authority, false));
+			// OpenSSL does not check the revocation of a self-signed certificate.
+			const issued = makeCertificate(lists, "localhost", stranger);
+			const server = await launchPostgres({
+				binaries: path.dirname(embeddedBinaries(directory, runAs()).postgres),
+				settings: ["ssl=on", `ssl_cert_file=${issued}`, `ssl_key_file=${keyOf(issued)}`],
+			});
+			onTestFinished(() => server.stop());
+			writeFileSync(file, revocationList(stranger));
 			execFileSync(openssl!, ["rehash", lists]);
-			const url = `${named(encrypted.url)}?sslmode=verify-full&sslrootcert=${authority}&${name}=${name === "sslcrl" ? file : lists}`;
+			const url = `${named(server.url)}?sslmode=verify-full&sslrootcert=${stranger}&${name}=${name === "sslcrl" ? file : lists}`;
 			expect(await outcome(url)).toBe(true);
 			const pool = createPool(await externalConnection(url), 1, () => {});
 			onTestFinished(() => pool.end());
-			writeFileSync(file, revocationList(stranger, false) + revocationList(authority, true));
+			writeFileSync(file, revocationList(authority) + revocationList(stranger, issued));
 			await expect(pool.query("select")).rejects.toThrow("certificate revoked");
 		},
 	);
