@@ -315,7 +315,11 @@ it(
 		await owner.ok("POST", `${room.path}/sensors/moved`);
 		await owner.feed("moved", { heartrate: 62 });
 		const shared = async () => (await host.ok("GET", historyOf("moved"))).v;
-		const [hidden, visible] = (await owner.ok("GET", historyOf("moved"))).t;
+		const times = async (): Promise<number[]> => {
+			const { dt, t0 } = await owner.ok("GET", historyOf("moved"));
+			return dt.map((ms: number) => t0 + ms);
+		};
+		const [hidden, visible] = await times();
 		await backUp("grants");
 		const shift = { from: hidden, to: visible, by_ms: hidden - visible };
 		await owner.ok("POST", "/api/sensors/moved/samples/shift", shift);
@@ -323,7 +327,7 @@ it(
 
 		for (let round = 0; round < 2; round++) {
 			await restore("grants");
-			expect((await owner.ok("GET", historyOf("moved"))).t).toEqual([hidden, visible]);
+			expect(await times()).toEqual([hidden, visible]);
 			expect(await shared()).toEqual([62]);
 		}
 	},
