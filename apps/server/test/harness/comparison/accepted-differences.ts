@@ -26,6 +26,16 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
 		lines: ["sharing, Newcomer*: POST /api/rooms/join (2) *.attributes[level].last_*: * → null"],
 	},
 	{
+		kind: "closed hole",
+		reason: "An admin's plain request gets only the shared samples of a sensor that is paused.",
+		lines: ["sharing, admin: samples of strap-* (-3 +0 of 6 lines)*"],
+	},
+	{
+		kind: "not in the manual",
+		reason: "After a restore of samples, the signals are listed in the order of their creation.",
+		lines: ["repair, delete-and-restore: POST */restore .body.sensor.attributes order: *"],
+	},
+	{
 		kind: "corrected result",
 		reason: "Beat intervals without a unit are stored as sent, and are not added to a signal in ms.",
 		lines: [
@@ -135,12 +145,12 @@ export const ACCEPTED_DIFFERENCES: readonly AcceptedDifference[] = [
 			'new: *.attribute_type: "numeric" → "*"',
 			'new: export: *.Units: "*" → "n/a"',
 			'new: export: *format=edf*.unit: "a.u." → ""',
-			"new: export: *format=edf*.content.annotations *",
 			"new: export: *format=csv*.column: *",
 			"new: export: *format=csv*.content.rows *",
 			"new: daily import, *was assumed.]: removed",
 			"new: daily import, implied-types: *do not fit its name.]: removed",
 			"new: HTTP, chirpstack: *The unit of distance is unknown* → nothing",
+			'new: MQTT, zigbee2mqtt/door: *[battery].display_name: null → "battery"',
 			"new: MQTT, porch: sensor porch .refusal.message: *",
 			'MQTT, subscriber: * value .payload.unit: "°C" → nothing',
 			"OpenAPI: routes *.misfits.items.properties.unit: * → nothing",
