@@ -98,8 +98,12 @@ describe.skipIf(findProgram("mosquitto") === undefined)("controls behind a broke
 			await board.client.publishAsync("sensocto/boiler", JSON.stringify({ target }));
 		await expect.poll(async () => (await rig.server.history("boiler", "target"))?.v, WITHIN).toHaveLength(2);
 		const boiler = await new Remote(owner, "boiler", "target").set({ kind: "number", min: 5, max: 30 });
-		// This stores what is known about the device.
+		// This stores the device's unit.
 		await boiler.send(20.5);
+		// Only the history's next flush records that the device is behind the broker.
+		const connectorOfBoiler = `select connector_type from sensors s join connectors c on c.id = s.connector_id
+			where s.external_id = 'boiler'`;
+		await expect.poll(() => rig.query(connectorOfBoiler), WITHIN).toEqual([{ connector_type: "mqtt" }]);
 		const attributes = {
 			bell: { control: { kind: "button" } },
 			level: { control: DIMMER },
