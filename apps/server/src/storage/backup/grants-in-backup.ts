@@ -1,6 +1,6 @@
 import type pg from "pg";
 import type { Grant, LinkSharing, Sharing, Wearing } from "../../policy/grants.ts";
-import { followShift } from "../../policy/shifted-grants.ts";
+import { followShift, mapGrants, mapWornGrants } from "../../policy/shifted-grants.ts";
 import type { Shift } from "../history/removal/shift-samples.ts";
 import { readPeriods } from "../history/stored-clock.ts";
 
@@ -25,7 +25,6 @@ export async function moveGrantsToBackup(
 			(each, { byMs, fromMs, toMs }) => followShift(each, { from: fromMs, to: toMs }, byMs, offsetMs),
 			grant,
 		);
-	const movedSharing = (sharing: Sharing): Sharing => ({ ...sharing, grants: sharing.grants.map(moved) });
 
 	const inRooms = await client.query<{ room_id: string; grants: Grant[] }>(
 		"select room_id, grants from sensor_grants where sensor_id = $1",
@@ -44,13 +43,9 @@ export async function moveGrantsToBackup(
 	);
 	const { link_sharing: links, public_sharing: toPublic, wearers } = rows[0]!;
 	const columns = [
-		toPublic && movedSharing(toPublic),
-		links && Object.fromEntries(Object.entries(links).map(([id, each]) => [id, movedSharing(each)])),
-		wearers?.map((each) => ({
-			...each,
-			period: moved(each.period),
-			reserved: each.reserved && moved(each.reserved),
-		})),
+		toPublic && mapGrants(toPublic, moved),
+		links && Object.fromEntries(Object.entries(links).map(([id, each]) => [id, mapGrants(each, moved)])),
+		wearers?.map((each) => mapWornGrants(each, moved)),
 	];
 	await client.query(
 		"update sensors set public_sharing = $2, link_sharing = $3, wearers = $4 where external_id = $1",

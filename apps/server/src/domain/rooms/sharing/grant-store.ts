@@ -5,6 +5,7 @@ import type { Schema } from "../../../infrastructure/database/schema.ts";
 import { KeyedQueue } from "../../../infrastructure/keyed-queue.ts";
 import type { Retries } from "../../../infrastructure/retries.ts";
 import { type Grant, isActive, type Sharing, type Wearing } from "../../../policy/grants.ts";
+import { mapGrants, mapWornGrants } from "../../../policy/shifted-grants.ts";
 import type { OwnerChange } from "../../sensor-index/owner-rows.ts";
 import type { ChangeWithGrants, Ownership, OwnGrants } from "../../sensor-index/ownership.ts";
 import type { SensorRecord } from "../../sensor-index/sensor-record.ts";
@@ -157,7 +158,7 @@ export class GrantStore {
 		db: Kysely<Schema>,
 		change: (grant: Grant) => Grant,
 	): Promise<(() => Promise<void>) | undefined> {
-		const changed = (sharing: Sharing): Sharing => ({ ...sharing, grants: sharing.grants.map(change) });
+		const changed = (sharing: Sharing): Sharing => mapGrants(sharing, change);
 		const events = new Map<string, RoomEvent>();
 		const write = async (transaction: SensorTransaction): Promise<(() => Promise<void>) | undefined> => {
 			for (const [roomId, { sharing }] of await this.#read(transaction, sensorId)) {
@@ -173,11 +174,7 @@ export class GrantStore {
 				publicSharing: publicSharing && changed(publicSharing),
 			});
 			const changesWearers = await transaction.changeWearers((wearers) =>
-				wearers.map((each) => ({
-					...each,
-					period: change(each.period),
-					...(each.reserved && { reserved: change(each.reserved) }),
-				})),
+				wearers.map((each) => mapWornGrants(each, change)),
 			);
 			return changesOwn || changesWearers || events.size > 0 ? () => this.#load(sensorId, events) : undefined;
 		};
