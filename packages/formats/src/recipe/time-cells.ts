@@ -12,7 +12,7 @@ export interface TimeCells extends TimeNotation {
 	/** Local times have no zone. Relative times count from the start of the recording. */
 	readonly kind: "exact" | "local" | "relative";
 	/** The assumption made if neither the table nor the user specified the format. */
-	readonly assumed?: "unit" | "month first" | "year first" | "year last" | "epoch 2000" | undefined;
+	readonly assumed?: "unit" | "year first" | "year last" | "epoch 2000" | undefined;
 	/** Set for numeric timestamps that are so early that the clock probably was not set, or has another epoch. */
 	readonly isEarly?: boolean;
 	/** Whether only the size or the steps of numbers have suggested their unit. */
@@ -244,8 +244,6 @@ function dates(cells: readonly RegExpExecArray[], chosen: ReadOptions["dateOrder
 		cells.every(([, first, , , last]) => first === cells[0]![1] && Number(last) <= 31);
 	if (mayStartWithYear) return { format: "dmy", kind, assumed: "year last" };
 	if (order !== undefined) return { format: order === "day" ? "dmy" : "mdy", kind };
-	// Locales that use AM and PM mostly put the month first.
-	if (cells.some((parts) => parts[9])) return { format: "mdy", kind, assumed: "month first" };
 	return { ambiguous: cells[0]![0] };
 }
 

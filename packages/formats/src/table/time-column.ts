@@ -176,9 +176,10 @@ export function findUntitledTime(sample: TableSample): TimeColumn | null {
 }
 
 /**
- * Parses a date from a table's header. Returns undefined if it is missing, ambiguous or not a date.
+ * Parses a date from a table's header. Returns undefined if it is missing or not a date.
  *
  * @param columns the time columns, whose headers can state the date's zone
+ * @throws SensoctoError if the date is ambiguous
  */
 export function dateOf(
 	text: string | null,
@@ -189,7 +190,8 @@ export function dateOf(
 	const { file, reading } = sample;
 	const { options } = reading;
 	const cells = timeCellsOf([text], { name: "time", unit: null, options, number: Number });
-	if (cells === undefined || "ambiguous" in cells || cells.kind === "relative") return undefined;
+	if (cells !== undefined && "ambiguous" in cells) throw needsDateOrder(file, cells);
+	if (cells === undefined || cells.kind === "relative") return undefined;
 	const name = options.zone === undefined && cells.kind === "local" ? zoneNameOf(sample, columns) : undefined;
 	noteAssumptions(cells, sample, name !== undefined);
 	const field = {
@@ -304,14 +306,17 @@ function candidatesOf(
 		found.push({ ...source, cells, texts, field, rank: hasHours ? rank - 0.5 : rank });
 	}
 	if (problem !== undefined && found.every(({ cells }) => cells.kind === "relative"))
-		throw needsOption(
-			"date_order",
-			file,
-			phrase`the ambiguous date ${problem.ambiguous}`,
-			phrase`Specify whether the day or the month comes first.`,
-		);
+		throw needsDateOrder(file, problem);
 	return found.sort((a, b) => a.rank - b.rank || a.columns[0]! - b.columns[0]!);
 }
+
+const needsDateOrder = (file: string, { ambiguous }: TimeProblem): Error =>
+	needsOption(
+		"date_order",
+		file,
+		phrase`the ambiguous date ${ambiguous}`,
+		phrase`Specify whether the day or the month comes first.`,
+	);
 
 const aligned = (device: Candidate, calendar: Candidate): Stamps => ({
 	kind: "aligned",
@@ -342,11 +347,6 @@ function noteAssumptions(
 		reading.note(
 			"time_unit_assumed",
 			phrase`${file} does not specify a time unit, so "${unit!}" was assumed.`,
-		);
-	if (assumed === "month first")
-		reading.note(
-			"date_order_assumed",
-			phrase`${file} has ambiguous dates. The month was assumed to come first.`,
 		);
 	if (assumed === "year last")
 		reading.note(

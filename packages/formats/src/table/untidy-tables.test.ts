@@ -70,10 +70,19 @@ describe("times", () => {
 		}
 	});
 
+	it("need the date order for an ambiguous start above the table", async () => {
+		const lines = ["Start time: 03/04/2024 10:00:00 PM", "time_s,x", "0,1", "1,2"];
+		await expect(read(lines)).rejects.toMatchObject({ details: { needs: "date_order" } });
+		const start = Date.UTC(2024, 3, 3, 22);
+		expect((await read(lines, { dateOrder: "day" })).signals).toMatchObject([
+			{ times: [start, start + 1_000] },
+		]);
+	});
+
 	it("support AM and PM in a separate time column, and respect the date order option", async () => {
 		const lines = ["Date;Time;x", "01/02/2024;10:00:00 PM;1"];
-		expect(await read(lines)).toMatchObject({
-			notes: ["date_order_assumed"],
+		await expect(read(lines)).rejects.toMatchObject({ details: { needs: "date_order" } });
+		expect(await read(lines, { dateOrder: "month" })).toMatchObject({
 			signals: [{ times: [Date.UTC(2024, 0, 2, 22)] }],
 		});
 		expect(await read(lines, { dateOrder: "day" })).toMatchObject({
