@@ -228,6 +228,26 @@ test("a sign-out first sends the waiting practice", async ({ browser, platform }
 	expect(await sessionsOf(phone)).toHaveLength(1);
 });
 
+test("a sign-out first sends a change of the plan", async ({ browser, platform }) => {
+	const phone = await newPhone(browser, platform);
+	await signInAsGuest(phone, "Ida");
+	await phone.route("**/api/me/practice-plan?*", (route) => route.abort());
+	await button(phone, "Options").click();
+	await phone.getByLabel("Length").selectOption("3 minutes");
+	await phone.goto("/settings");
+	await button(phone, "Sign out").click();
+	await expect(phone.getByTestId("unsent-warning")).toContainText("A change of your practice plan");
+	await button(phone, "Sign out").click();
+
+	await phone.unrouteAll();
+	await button(phone, "Sign out").click();
+	await expect(button(phone, "Sign out without deleting")).toBeVisible();
+	expect(await phone.getByTestId("unsent-warning").count()).toBe(0);
+	expect((await (await phone.request.get("/api/me/practice-plan")).json()).plan).toMatchObject({
+		minutes: 3,
+	});
+});
+
 test.describe("with required sign-in", () => {
 	test.use({ settings: { SIMULATOR_ENABLED: "false", AUTH_MODE: "required" } });
 

@@ -6,6 +6,7 @@ import { loadAutomerge, RoomDoc } from "../packages/room-doc/src/index.ts";
 import { sampleAnnotation } from "../packages/room-doc/src/testing/sample-annotation.ts";
 import { CHROMIUM_ARGS, chromiumPath } from "./fixtures/chromium.ts";
 import type { Platform } from "./fixtures/platform.ts";
+import { register, signIn } from "./fixtures/register.ts";
 import { expect, test } from "./fixtures/test.ts";
 
 await loadAutomerge();
@@ -216,6 +217,47 @@ test("an annotation counts as saved on this device only after the browser has co
 	await expect(page.getByTestId("marked")).toHaveCount(4);
 	await platform.launch();
 	await expect(status).toHaveText("Saved");
+});
+
+test("a sign-out first sends the annotations of a room that is no longer open", async ({
+	page,
+	platform,
+}) => {
+	await register(page, "Ida", "ida@example.org");
+	await signIn(page, "ida@example.org");
+	const created = await page.request.post("/api/rooms", {
+		data: { name: "Attic" },
+		headers: { origin: platform.url },
+	});
+	const room = (await created.json()).room.id;
+	await page.goto(`/rooms/${room}`);
+	await mark(page, "online");
+	await expect(page.getByTestId("marks-saved")).toHaveText("Saved");
+	await platform.halt("SIGKILL");
+	await mark(page, "offline");
+	await expect(page.getByTestId("marks-saved")).toHaveText(ON_DEVICE);
+	await page.goto("about:blank");
+	await platform.launch();
+
+	let areSocketsBlocked = true;
+	await page.routeWebSocket(
+		/\/socket\//,
+		(socket) => void (areSocketsBlocked ? socket.close() : socket.connectToServer()),
+	);
+	await page
+		.context()
+		.route("**/socket/**", (route) => (areSocketsBlocked ? route.abort() : route.continue()));
+	await page.goto("/settings");
+	await page.getByTestId("sign-out").click();
+	await expect(page.getByTestId("unsent-warning")).toContainText("Some annotations on this device");
+
+	areSocketsBlocked = false;
+	await page.reload();
+	await page.getByTestId("sign-out").click();
+	await expect(page).toHaveURL(/sign-in/);
+	await signIn(page, "ida@example.org");
+	const { annotations } = await (await page.request.get(`/api/rooms/${room}/annotations`)).json();
+	expect(annotations.map(({ data }) => data.text).sort()).toEqual(["offline", "online"]);
 });
 
 test("a document reopens its closed database, unless the database was deleted", async ({

@@ -2,11 +2,11 @@
 import type { PracticePlan } from "@sensocto/protocol/schemas";
 import { ApiError } from "../../api/api-error.ts";
 import { Attempt } from "../../api/attempt.svelte.ts";
+import { planApi } from "../../api/plan-api.ts";
 import { Loaded } from "../../ui/loaded.svelte.ts";
 import Loading from "../../ui/loading.svelte";
 import Problem from "../../ui/problem.svelte";
 import { PRESETS } from "../rooms/surfaces/pacer/rhythms.ts";
-import { planApi } from "./plan-api.ts";
 import PlanFields from "./plan-fields.svelte";
 
 interface Props {

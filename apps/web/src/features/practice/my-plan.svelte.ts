@@ -1,10 +1,11 @@
 import type { MyPlans, PracticePlan, Resonance, Rhythm, StoredPlan } from "@sensocto/protocol/schemas";
 import { ApiError } from "../../api/api-error.ts";
 import { deviceStorage } from "../../api/browser-storage.ts";
+import { planApi } from "../../api/plan-api.ts";
 import { person } from "../../stores/account/me.svelte.ts";
 import { staleness } from "../../stores/staleness.svelte.ts";
+import { planKey, sendPlan, type UnsentPlan } from "../outbox/unsent-plan.ts";
 import { PRESETS } from "../rooms/surfaces/pacer/rhythms.ts";
-import { planApi } from "./plan-api.ts";
 import { practiceApi } from "./practice-api.ts";
 
 const DEFAULT_PLAN: PracticePlan = { minutes: 10, rhythm: null, days_per_week: null };
@@ -18,8 +19,7 @@ function planOf({ days_per_week, feedback, minutes, rhythm }: PracticePlan): Pra
 /** One person's data in the browser's storage. */
 interface Saved extends MyPlans {
 	readonly resonance: Resonance;
-	/** A change that the server has not confirmed. A null plan returns to the hosts' plans. `atMs` is on the device's clock. */
-	readonly unsent?: { readonly plan: PracticePlan | null; readonly atMs?: number } | undefined;
+	readonly unsent?: UnsentPlan | undefined;
 }
 
 /** A person's plan and resonance rate. The browser stores both, so starting and changing need no connection. */
@@ -31,7 +31,7 @@ export class MyPlan {
 	#requests = Promise.resolve();
 
 	constructor(personId: string) {
-		this.#key = `sensocto:practice-plan:${personId}`;
+		this.#key = planKey(personId);
 		this.#saved = { ...this.#saved, ...deviceStorage.getJson<Saved>(this.#key) };
 	}
 
@@ -113,8 +113,7 @@ export class MyPlan {
 			const { unsent } = this.#saved;
 			try {
 				if (person.me?.restricted_to) return await this.#loadHostPlans();
-				const ageMs = Date.now() - (unsent?.atMs ?? Date.now());
-				const plans = await (unsent === undefined ? planApi.mine() : planApi.setOwn(unsent.plan, ageMs));
+				const plans = await (unsent === undefined ? planApi.mine() : sendPlan(unsent));
 				// The server dates a slow request too late, which must not make the next change look older.
 				const next = this.#saved.unsent === unsent ? undefined : this.#saved.unsent;
 				this.#save({ ...plans, unsent: next && { ...next, atMs: Date.now() } });

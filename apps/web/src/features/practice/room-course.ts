@@ -1,6 +1,6 @@
 import type { GuidedSession, StoredPlan } from "@sensocto/protocol/schemas";
+import { planApi } from "../../api/plan-api.ts";
 import { sessionApi } from "../../api/session-api.ts";
-import { planApi } from "./plan-api.ts";
 
 /** What makes a room a group's room. */
 export interface RoomCourse {

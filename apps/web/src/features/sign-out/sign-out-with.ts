@@ -3,6 +3,7 @@ import { accountApi } from "../../api/account-api.ts";
 import { deviceStorage } from "../../api/browser-storage.ts";
 import { person } from "../../stores/account/me.svelte.ts";
 import { outbox } from "../outbox/outbox.svelte.ts";
+import { planKey } from "../outbox/unsent-plan.ts";
 import { deleteDocuments } from "../rooms/document/document-store.ts";
 import { discardBacklogs } from "../sensing/sharing/unsent-samples.ts";
 
@@ -17,7 +18,7 @@ export async function signOutWith(request?: () => Promise<unknown>): Promise<voi
 	// Unlike a cookie, the access token can be removed while the server is unreachable.
 	await accountApi.signOut().finally(() => storeAccessToken(null));
 	person.forget();
-	deviceStorage.set(`sensocto:practice-plan:${id}`, undefined);
+	deviceStorage.set(planKey(id), undefined);
 	await outbox.clear(id);
 	await discardBacklogs(id);
 	await deleteDocuments();

@@ -2,8 +2,8 @@
 import { DEMO_ROOM_ID } from "@sensocto/protocol";
 import { untrack } from "svelte";
 import { DEMO_SENSOR_ID } from "../../api/demo-names.ts";
+import { planApi } from "../../api/plan-api.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
-import { planApi } from "../../features/practice/plan-api.ts";
 import SavedViewList from "../../features/viewer/saved/saved-view-list.svelte";
 import { person } from "../../stores/account/me.svelte.ts";
 import { myRooms } from "../../stores/account/my-rooms.svelte.ts";

@@ -70,8 +70,23 @@ export class DocumentStore {
 	}
 
 	/** @throws DOMException if browser storage is unavailable */
-	static async open(name: string): Promise<DocumentStore> {
-		return new DocumentStore(await connect(), name);
+	static async open(personId: string, roomId: string): Promise<DocumentStore> {
+		return new DocumentStore(await connect(), `${personId}/${roomId}`);
+	}
+
+	/**
+	 * Returns the IDs of the rooms whose documents this browser has stored for a person.
+	 *
+	 * @throws DOMException if browser storage is unavailable
+	 */
+	static async roomsOf(personId: string): Promise<string[]> {
+		const database = await connect();
+		const documents = database.transaction("documents").objectStore("documents");
+		const request = documents.index("openedAt").getAllKeys();
+		database.close();
+		const prefix = `${personId}/`;
+		const names = (await settled(request)) as string[];
+		return names.filter((name) => name.startsWith(prefix)).map((name) => name.slice(prefix.length));
 	}
 
 	get state(): StorageState {

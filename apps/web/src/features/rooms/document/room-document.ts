@@ -1,6 +1,6 @@
 import wasm from "@automerge/automerge/automerge.wasm?url";
 import type { Channel } from "@sensocto/client";
-import { type Annotation, documentTopic } from "@sensocto/protocol";
+import { type Annotation, documentTopic, type SensoctoError } from "@sensocto/protocol";
 import { type DocChange, loadAutomerge, RoomDoc, type Signer, syncOverChannel } from "@sensocto/room-doc";
 import { randomUuid } from "../../../stores/random-uuid.ts";
 import { session } from "../../../stores/session.svelte.ts";
@@ -17,6 +17,8 @@ interface Callbacks {
 	/** Called when the server denies access to the document or no longer has it. */
 	refused(): void;
 }
+
+const isRefusal = ({ code }: SensoctoError): boolean => code === "unauthorized" || code === "no_document";
 
 /** The client's copy of a room document, stored in the browser and synced with the server and with peers. */
 export class RoomDocument {
@@ -64,8 +66,8 @@ export class RoomDocument {
 			() => store?.close(),
 			doc.onSaved(changed),
 			// Stop syncing with peers too if the member was removed or the server has disabled documents.
-			this.#channel.onRefused(({ code }) => {
-				if (code === "unauthorized" || code === "no_document") refused();
+			this.#channel.onRefused((error) => {
+				if (isRefusal(error)) refused();
 			}),
 		];
 	}
@@ -76,9 +78,32 @@ export class RoomDocument {
 	 * @throws Error if the browser does not support it
 	 */
 	static async open(roomId: string, personId: string, callbacks: Callbacks): Promise<RoomDocument> {
+		const document = await RoomDocument.#load(roomId, personId, callbacks);
+		// If the server is unreachable, the join stays pending until the connection returns.
+		document.#channel.join().catch(callbacks.refused);
+		// Only needed for later reloads, so it is not awaited and errors are ignored.
+		cachePage().catch(() => {});
+		return document;
+	}
+
+	/**
+	 * Sends the stored changes that the server lacks. Returns false if they are still waiting when `signal` aborts. A
+	 * person who has lost access to the room has nothing that could be sent.
+	 */
+	static async save(roomId: string, personId: string, signal: AbortSignal): Promise<boolean> {
+		const { promise, resolve } = Promise.withResolvers<boolean>();
+		const changed = (): void => void (document.isSaved && resolve(true));
+		const document = await RoomDocument.#load(roomId, personId, { changed, refused: () => resolve(true) });
+		if (document.isSaved || signal.aborted) resolve(document.isSaved);
+		else document.#channel.join().catch((error: SensoctoError) => resolve(isRefusal(error)));
+		signal.addEventListener("abort", () => resolve(false));
+		return promise.finally(() => document.close());
+	}
+
+	static async #load(roomId: string, personId: string, callbacks: Callbacks): Promise<RoomDocument> {
 		await loadAutomerge(wasm);
 		// Without storage, as in some private windows, edits last until the tab is reloaded.
-		const store = await DocumentStore.open(`${personId}/${roomId}`).catch(() => undefined);
+		const store = await DocumentStore.open(personId, roomId).catch(() => undefined);
 		const open = (stored: StoredOptions): RoomDoc =>
 			new RoomDoc({
 				// Always use a new session id. With a stored id, a new change could reuse the sequence number of an earlier
@@ -88,12 +113,7 @@ export class RoomDocument {
 				...stored,
 			});
 		const doc = store === undefined ? open({}) : await store.read(open);
-		const document = new RoomDocument(doc, store, roomId, callbacks);
-		// If the server is unreachable, the join stays pending until the connection returns.
-		document.#channel.join().catch(callbacks.refused);
-		// Only needed for later reloads, so it is not awaited and errors are ignored.
-		cachePage().catch(() => {});
-		return document;
+		return new RoomDocument(doc, store, roomId, callbacks);
 	}
 
 	get annotations(): Readonly<Record<string, Annotation>> {

@@ -1,6 +1,6 @@
 import { DAY_MS, PRACTICE_LIMITS } from "@sensocto/protocol";
 import type { MyPlans, PracticePlan, StoredPlan } from "@sensocto/protocol/schemas";
-import { rest } from "../../api/rest-client.ts";
+import { rest } from "./rest-client.ts";
 
 const OWN_PATH = "/api/me/practice-plan";
 const MAX_AGE_MS = PRACTICE_LIMITS.ageDays * DAY_MS;
@@ -13,8 +13,11 @@ const change = (plan: PracticePlan | null) =>
 export const planApi = {
 	mine: () => rest.request<MyPlans>(OWN_PATH),
 	/** `ageMs` is the time since the user made the change. */
-	setOwn: (plan: PracticePlan | null, ageMs: number) =>
-		rest.request<MyPlans>(`${OWN_PATH}?age_ms=${Math.min(MAX_AGE_MS, Math.max(0, ageMs))}`, change(plan)),
+	setOwn: (plan: PracticePlan | null, ageMs: number, signal?: AbortSignal) =>
+		rest.request<MyPlans>(`${OWN_PATH}?age_ms=${Math.min(MAX_AGE_MS, Math.max(0, ageMs))}`, {
+			...change(plan),
+			signal,
+		}),
 	ofRoom: async (roomId: string) =>
 		(await rest.request<{ plans: StoredPlan[] }>(`${roomPath(roomId)}/practice-plans`)).plans,
 	/** Without a person, it sets the plan of the whole room. */
