@@ -135,6 +135,18 @@ test.describe("on a phone", () => {
 	});
 });
 
+test("a card that shows a value gets the switch of its new control", async ({ device, page }) => {
+	const { stream } = await device({ id: "controls-card", attributes: { led: {} } });
+	stream.record("led", 0, Date.now());
+	await stream.drained();
+	await page.goto("/sensors/controls-card?lanes=led;value");
+	await laneOf(page, "led").getByTestId("lane-menu").click();
+	await expect(page.getByLabel("Show as")).toHaveValue("value");
+	await page.getByTestId("lane-control").click();
+	await page.getByRole("button", { name: "Save", exact: true }).click();
+	await expect(laneOf(page, "led").getByRole("switch")).toBeVisible();
+});
+
 test("a reader who may not command sees the state on a dashboard", async ({ device, page }) => {
 	await connect(device, "controls-reader");
 	await page.route("**/access", async (route) =>

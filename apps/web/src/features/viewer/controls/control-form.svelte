@@ -13,10 +13,12 @@ import type { ViewerSignal } from "../view/viewer-signals.ts";
 interface Props {
 	signal: ViewerSignal;
 	settings: ControlSettings;
+	/** Called when the signal has become a control. */
+	oncreated: () => void;
 	close: () => void;
 }
 
-const { signal, settings, close }: Props = $props();
+const { signal, settings, oncreated, close }: Props = $props();
 
 const KIND_NAMES: Record<Control["kind"], string> = {
 	switch: "Switch",
@@ -55,12 +57,17 @@ function entered(): Control {
 	return { kind, ...limits, ...(step !== null && { step: fromTyped(difference, step) }) };
 }
 
+async function save(): Promise<void> {
+	await controlApi.set(signal, { ...entered(), announce });
+	if (!before) oncreated();
+}
+
 function change(work: () => Promise<unknown>): void {
 	void attempt.run(() => work().then(close));
 }
 </script>
 
-<form class="vstack gap-3" onsubmit={() => change(() => controlApi.set(signal, { ...entered(), announce }))}>
+<form class="vstack gap-3" onsubmit={() => change(save)}>
 	<p>
 		{#if setBy === "device"}
 			The device has declared this control.

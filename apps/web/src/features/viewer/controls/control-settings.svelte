@@ -6,7 +6,8 @@ import Loading from "../../../ui/loading.svelte";
 import type { ViewerSignal } from "../view/viewer-signals.ts";
 import ControlForm from "./control-form.svelte";
 
-const { signal, close }: { signal: ViewerSignal; close: () => void } = $props();
+const { signal, oncreated, close }: { signal: ViewerSignal; oncreated: () => void; close: () => void } =
+	$props();
 
 const attempt = new Attempt();
 let settings = $state.raw<ControlSettings>();
@@ -14,7 +15,7 @@ void attempt.load(async () => (settings = await controlApi.settings(untrack(() =
 </script>
 
 {#if settings}
-	<ControlForm {signal} {settings} {close} />
+	<ControlForm {signal} {settings} {oncreated} {close} />
 {:else}
 	<Loading problem={attempt.problem} />
 {/if}

@@ -16,6 +16,7 @@ import HrvDialog from "../../analysis/hrv-dialog.svelte";
 import FilterNote from "../filter/filter-note.svelte";
 import { filteredUnit } from "../filter/filtered-unit.ts";
 import type { LanePlot } from "../lanes/lane-plots.ts";
+import { shownAs } from "../view/view.ts";
 import { isFilterable, type ViewerSignal } from "../view/viewer-signals.ts";
 import type { ViewerState } from "../viewer-state.svelte.ts";
 import LaneLayout from "./lane-layout.svelte";
@@ -60,6 +61,13 @@ const rangeQuery = $derived(
 	viewer.axis.isMoving ? "" : `&window=${viewer.axis.windowMs}&at=${Math.round(shown().toMs)}`,
 );
 
+/** A card of another kind, such as a value, would hide the new control. */
+function showControl(): void {
+	const { filter, key } = signal;
+	if (lane.kind !== null && signals.length === 1 && filter === null)
+		viewer.view.change((all) => shownAs(all, key, null));
+}
+
 async function save(): Promise<void> {
 	statusText = "Loading samples …";
 	const { fromMs, toMs } = shown();
@@ -101,7 +109,7 @@ async function save(): Promise<void> {
 			<Loading />
 		{/snippet}
 		{#snippet children(ControlSettings)}
-			<ControlSettings {signal} {close} />
+			<ControlSettings {signal} oncreated={showControl} {close} />
 		{/snippet}
 	</OnDemand>
 {:else if page === "settings"}
