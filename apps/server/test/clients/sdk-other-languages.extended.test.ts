@@ -90,6 +90,7 @@ for (const [language, program, script] of CLIENTS) {
 			cut();
 			expect(await device.exited, device.output).toEqual(SUCCESS);
 			expect(device.output).toContain("400 samples stored, 0 lost");
+			if (language === "python") expect(device.output).toMatch(/no connection, retrying .*: connected$/ms);
 			await expectSine(id, 400);
 		});
 

@@ -133,7 +133,8 @@ def _stream(board: Any, sources: list[_Preset], options: argparse.Namespace, des
         for source in sources:
             source.forward(sensor, is_last=True)
         board.release_session()
-        log.info("%s: %d samples did not arrive", sensor_id, sum(source.clock.lost for source in sources))
+        if lost := sum(source.clock.lost for source in sources):
+            log.warning("%s: %d samples did not arrive from the board", sensor_id, lost)
     finally:
         finish(sensor_id, sensor)
 

@@ -1,4 +1,4 @@
-"""Errors, times and retry delays."""
+"""Errors, times and retries."""
 
 from __future__ import annotations
 
@@ -42,6 +42,26 @@ class SensoctoError(Exception):
     def is_temporary(self) -> bool:
         """Whether the same request may succeed later."""
         return self.code in TEMPORARY or (self.status or 0) >= 500
+
+
+class OutageLog:
+    """Logs when a connection fails, when the cause changes, and when the connection returns."""
+
+    def __init__(self, subject: str) -> None:
+        self._subject = subject
+        self.cause: str | None = None
+
+    def fail(self, error: Exception) -> None:
+        cause = str(error) or type(error).__name__
+        if cause != self.cause:
+            log.warning("%s: no connection, retrying (%s)", self._subject, cause)
+        self.cause = cause
+
+    def recover(self) -> None:
+        # By default, Python shows no lower level, so the outage would seem to continue.
+        if self.cause is not None:
+            log.warning("%s: connected", self._subject)
+        self.cause = None
 
 
 def retry_delay(attempt: int) -> float:

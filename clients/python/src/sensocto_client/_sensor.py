@@ -21,7 +21,7 @@ from websockets.exceptions import WebSocketException
 
 from ._channel import Channel
 from ._commands import Commands, Control, Handler
-from ._common import SensoctoError, Time, log, retry_delay, unix_ms
+from ._common import OutageLog, SensoctoError, Time, log, retry_delay, unix_ms
 from ._http import Server
 from ._outbox import BATCH_SAMPLES, Counts, Outbox
 
@@ -80,7 +80,7 @@ class Sensor:
         self._flushes = 0
         self._is_closed = False
         self._failure: BaseException | None = None
-        self._last_problem: Exception | None = None
+        self._outage = OutageLog(self._topic)
         self._reported_drops = 0
         self._refusals: list[tuple[str, str]] = []
         self._warned_at = -math.inf
@@ -278,7 +278,7 @@ class Sensor:
             return "the server has paused the sensor"
         if self.is_connected:
             return "the server has not confirmed them"
-        return f"there is no connection ({self._last_problem!r})"
+        return f"there is no connection ({self._outage.cause or 'still connecting'})"
 
     def _refuse(self, command_id: str, reason: str) -> None:
         with self._changed:
@@ -313,8 +313,7 @@ class Sensor:
             except (SensoctoError, OSError, EOFError, WebSocketException) as error:
                 if isinstance(error, SensoctoError) and not error.is_temporary:
                     raise
-                self._last_problem = error
-                log.warning("%s is not connected, retrying: %r", self._topic, error)
+                self._outage.fail(error)
             if self._is_closed:
                 return
             attempt = 0 if self._outbox.last_seq > last_seq else attempt + 1
@@ -350,6 +349,8 @@ class Sensor:
             with self._changed:
                 channel.receive(frame)
                 self._changed.notify_all()
+            if channel.is_joined:
+                self._outage.recover()
             wake.set()
 
     async def _send(self, socket: Any, channel: Channel, wake: asyncio.Event) -> None:

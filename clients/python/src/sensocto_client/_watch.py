@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from http.client import HTTPException
 from typing import Any
 
-from ._common import SensoctoError, log, retry_delay, server_error
+from ._common import OutageLog, SensoctoError, retry_delay, server_error
 from ._http import Server
 
 MAX_REQUEST_S = 86_400
@@ -36,6 +36,7 @@ def watch(
     end = math.inf if duration_s is None else time.monotonic() + duration_s
     newest: dict[tuple[str, str], float] = {}
     attempt = 0
+    outage = OutageLog(server.url)
     problem: Exception | None = None
     while (left_s := end - time.monotonic()) > 0:
         # Each request starts with the last values, which may have been delivered already.
@@ -49,6 +50,7 @@ def watch(
                 if "error" in record:
                     raise server_error(record["error"], record["message"])
                 attempt = 0
+                outage.recover()
                 key = record["sensor_id"], record["attribute_id"]
                 timestamp = record["timestamp"]
                 if resumed.pop(key, None) == timestamp:
@@ -60,7 +62,7 @@ def watch(
         except (SensoctoError, OSError, HTTPException) as error:
             if isinstance(error, SensoctoError) and not error.is_temporary:
                 raise
-            log.warning("no live values from %s, retrying: %r", server.url, error)
+            outage.fail(error)
             problem = error
         time.sleep(max(0, min(retry_delay(attempt), end - time.monotonic())))
         attempt += 1
