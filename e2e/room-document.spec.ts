@@ -219,10 +219,8 @@ test("an annotation counts as saved on this device only after the browser has co
 	await expect(status).toHaveText("Saved");
 });
 
-test("a sign-out first sends the annotations of a room that is no longer open", async ({
-	page,
-	platform,
-}) => {
+/** Leaves a new user with a room that is closed, and has one saved and one unsaved annotation. Returns the room's ID. */
+async function annotateDuringOutage(page: Page, platform: Platform): Promise<string> {
 	await register(page, "Ida", "ida@example.org");
 	await signIn(page, "ida@example.org");
 	const created = await page.request.post("/api/rooms", {
@@ -238,7 +236,14 @@ test("a sign-out first sends the annotations of a room that is no longer open", 
 	await expect(page.getByTestId("marks-saved")).toHaveText(ON_DEVICE);
 	await page.goto("about:blank");
 	await platform.launch();
+	return room;
+}
 
+test("a sign-out first sends the annotations of a room that is no longer open", async ({
+	page,
+	platform,
+}) => {
+	const room = await annotateDuringOutage(page, platform);
 	let areSocketsBlocked = true;
 	await page.routeWebSocket(
 		/\/socket\//,
@@ -258,6 +263,16 @@ test("a sign-out first sends the annotations of a room that is no longer open", 
 	await signIn(page, "ida@example.org");
 	const { annotations } = await (await page.request.get(`/api/rooms/${room}/annotations`)).json();
 	expect(annotations.map(({ data }) => data.text).sort()).toEqual(["offline", "online"]);
+});
+
+test("a sign-out warns about annotations that the server refuses", async ({ page, platform }) => {
+	const room = await annotateDuringOutage(page, platform);
+	await expect(
+		await page.request.delete(`/api/rooms/${room}`, { headers: { origin: platform.url } }),
+	).toBeOK();
+	await page.goto("/settings");
+	await page.getByTestId("sign-out").click();
+	await expect(page.getByTestId("unsent-warning")).toContainText("Some annotations on this device");
 });
 
 test("a document reopens its closed database, unless the database was deleted", async ({

@@ -1,6 +1,6 @@
 import wasm from "@automerge/automerge/automerge.wasm?url";
 import type { Channel } from "@sensocto/client";
-import { type Annotation, documentTopic, type SensoctoError } from "@sensocto/protocol";
+import { type Annotation, documentTopic } from "@sensocto/protocol";
 import { type DocChange, loadAutomerge, RoomDoc, type Signer, syncOverChannel } from "@sensocto/room-doc";
 import { randomUuid } from "../../../stores/random-uuid.ts";
 import { session } from "../../../stores/session.svelte.ts";
@@ -17,8 +17,6 @@ interface Callbacks {
 	/** Called when the server denies access to the document or no longer has it. */
 	refused(): void;
 }
-
-const isRefusal = ({ code }: SensoctoError): boolean => code === "unauthorized" || code === "no_document";
 
 /** The client's copy of a room document, stored in the browser and synced with the server and with peers. */
 export class RoomDocument {
@@ -66,8 +64,8 @@ export class RoomDocument {
 			() => store?.close(),
 			doc.onSaved(changed),
 			// Stop syncing with peers too if the member was removed or the server has disabled documents.
-			this.#channel.onRefused((error) => {
-				if (isRefusal(error)) refused();
+			this.#channel.onRefused(({ code }) => {
+				if (code === "unauthorized" || code === "no_document") refused();
 			}),
 		];
 	}
@@ -86,17 +84,15 @@ export class RoomDocument {
 		return document;
 	}
 
-	/**
-	 * Sends the stored changes that the server lacks. Returns false if they are still waiting when `signal` aborts. A
-	 * person who has lost access to the room has nothing that could be sent.
-	 */
+	/** Sends the stored changes that the server lacks. Returns false if the server refuses them, or `signal` aborts first. */
 	static async save(roomId: string, personId: string, signal: AbortSignal): Promise<boolean> {
 		const { promise, resolve } = Promise.withResolvers<boolean>();
 		const changed = (): void => void (document.isSaved && resolve(true));
-		const document = await RoomDocument.#load(roomId, personId, { changed, refused: () => resolve(true) });
+		const refused = (): void => resolve(false);
+		const document = await RoomDocument.#load(roomId, personId, { changed, refused });
 		if (document.isSaved || signal.aborted) resolve(document.isSaved);
-		else document.#channel.join().catch((error: SensoctoError) => resolve(isRefusal(error)));
-		signal.addEventListener("abort", () => resolve(false));
+		else document.#channel.join().catch(refused);
+		signal.addEventListener("abort", refused);
 		return promise.finally(() => document.close());
 	}
 
