@@ -1,15 +1,15 @@
 import type { LinkLane, LiveLink } from "../../api/live-link-api.ts";
-import { attributeLabel } from "../../charts/readout/primary-attribute.ts";
 import { directory } from "../../stores/directory.svelte.ts";
 import { dateTimeText } from "../../text/date-text.ts";
+import { signalLabels } from "../viewer/view/viewer-signals.ts";
 
 /** Returns a lane's title, or else the names of its sensors and signals. */
 export function laneName({ signals, title }: LinkLane): string {
 	const names = signals.map(({ attribute_id, sensor_id }) => {
 		const sensor = directory.get(sensor_id);
-		const attribute = sensor?.attributes.find((each) => each.attribute_id === attribute_id);
 		if (sensor?.formula_id) return sensor.sensor_name;
-		return `${sensor?.sensor_name ?? sensor_id}: ${attribute ? attributeLabel(attribute) : attribute_id}`;
+		const label = signalLabels(sensor?.attributes ?? []).get(attribute_id) ?? attribute_id;
+		return `${sensor?.sensor_name ?? sensor_id}: ${label}`;
 	});
 	return title ?? names.join(", ");
 }
