@@ -6,9 +6,7 @@ import {
 	type Grant,
 	mergeRanges,
 	type ReadableRange,
-	type Sharing,
 	subtractRanges,
-	type Wearing,
 } from "./grants.ts";
 
 /** Maximum number of ranges that shifts add to one grant. */
@@ -38,15 +36,4 @@ export function followShift(grant: Grant, source: ReadableRange, byMs: number, c
 	return times.length === 0
 		? plain
 		: { ...plain, shifted: { times: mergeRanges(times), covered: mergeRanges(covered) } };
-}
-
-/** Returns a sensor's sharing with each of its grants changed. */
-export function mapGrants(sharing: Sharing, change: (grant: Grant) => Grant): Sharing {
-	return { ...sharing, grants: sharing.grants.map(change) };
-}
-
-/** Returns a wearer's assignment with each of its grants changed. */
-export function mapWornGrants(wearing: Wearing, change: (grant: Grant) => Grant): Wearing {
-	const { period, reserved } = wearing;
-	return { ...wearing, period: change(period), ...(reserved && { reserved: change(reserved) }) };
 }

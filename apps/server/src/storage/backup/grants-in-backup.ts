@@ -1,6 +1,7 @@
 import type pg from "pg";
 import type { Grant, LinkSharing, Sharing, Wearing } from "../../policy/grants.ts";
-import { followShift, mapGrants, mapWornGrants } from "../../policy/shifted-grants.ts";
+import { mapGrants, mapLinks, mapWornGrants } from "../../policy/map-grants.ts";
+import { followShift } from "../../policy/shifted-grants.ts";
 import type { Shift } from "../history/removal/shift-samples.ts";
 import { readPeriods } from "../history/stored-clock.ts";
 
@@ -44,7 +45,7 @@ export async function moveGrantsToBackup(
 	const { link_sharing: links, public_sharing: toPublic, wearers } = rows[0]!;
 	const columns = [
 		toPublic && mapGrants(toPublic, moved),
-		links && Object.fromEntries(Object.entries(links).map(([id, each]) => [id, mapGrants(each, moved)])),
+		mapLinks(links ?? undefined, (each) => mapGrants(each, moved)),
 		wearers?.map((each) => mapWornGrants(each, moved)),
 	];
 	await client.query(

@@ -1,5 +1,13 @@
-import type { LinkSharing } from "../../../policy/grants.ts";
-import { type Grant, isActive, openGrant, rangeOf, type Sharing, UNLIMITED } from "../../../policy/grants.ts";
+import {
+	type Grant,
+	isActive,
+	type LinkSharing,
+	openGrant,
+	rangeOf,
+	type Sharing,
+	UNLIMITED,
+} from "../../../policy/grants.ts";
+import { mapGrants, mapLinks } from "../../../policy/map-grants.ts";
 import type { Terms } from "../../../policy/sharing.ts";
 import type { OwnerChange } from "../../sensor-index/owner-rows.ts";
 import type { Moment } from "./moment.ts";
@@ -78,7 +86,7 @@ export function followClock(sharing: Sharing, now: Pick<Moment, "provenOffsetMs"
 	if (!sharing.grants.some(overlaps)) return sharing;
 	const shorten = (grant: Grant): Grant =>
 		overlaps(grant) ? { ...grant, deviceUntil: end - JITTER_MS } : grant;
-	return { ...sharing, grants: sharing.grants.map(shorten) };
+	return mapGrants(sharing, shorten);
 }
 
 /**
@@ -115,14 +123,6 @@ export function changeLinks(
 		const isHidden = isPrivate && !isResumed && (sharing.isHidden || !wasPrivate);
 		return settle({ ...sharing, isPaused: stops || staysPaused, isHidden }, now, null);
 	});
-}
-
-/** Applies a change to the state of each link. */
-export function mapLinks(
-	links: LinkSharing | undefined,
-	change: (sharing: Sharing, linkId: string) => Sharing,
-): LinkSharing | undefined {
-	return links && Object.fromEntries(Object.entries(links).map(([id, each]) => [id, change(each, id)]));
 }
 
 const ALWAYS_PUBLIC: Sharing = {
