@@ -11,7 +11,7 @@ export interface UpgradeChange {
 /** The changes by kind. The database stores the kinds, so a released one keeps its name. */
 export const UPGRADE_CHANGES = {
 	moved_dates: {
-		summary: phrase`The previous version replaced the timestamps of these sensors with the arrival time. New samples keep the timestamps that the device sends.`,
+		summary: phrase`Earlier versions replaced the timestamps of these sensors with the arrival time. New samples keep the timestamps that the device sends.`,
 		step: phrase`Set the device's clock, or remove the time from its messages.`,
 	},
 	recipe_completed: {
