@@ -81,8 +81,9 @@ async function expectUpgrade(folder: string, [command, ...args]: string[], upgra
 		for (const step of upgrade) await run(folder, step, env);
 	});
 
-	// The database of an earlier release restarts while that release serves, so a request may be refused.
-	expect(problems.filter((problem) => !problem.includes("status 503"))).toEqual([]);
+	// The database of an earlier release restarts while that release serves, so a request may be refused. Its handover
+	// also closes the connections that have not sent their first request.
+	expect(problems.filter((problem) => !/status 503|^slow-https?: /.test(problem))).toEqual([]);
 	expect((await send("/api/rooms", { name: "After" })).status).toBe(201);
 	expect(JSON.stringify(await server.request("/api/rooms"))).toContain("Before");
 	expect(await problemsDuring(server, ports, "afterwards", async () => {})).toEqual([]);
@@ -127,6 +128,8 @@ describe.skipIf(isSkipped).each(RELEASES)("upgrading %s in place", { timeout: TI
 	});
 
 	it("works with a packed file, with `npm install` and `sensocto reload`", async () => {
+		// Otherwise, npm would install a package named "undefined".
+		expect([releasedFile, currentFile], "the files that the previous test packs").not.toContain(undefined);
 		const folder = path.join(directory, `installed-${release}`);
 		onTestFinished(() => rmSync(folder, { recursive: true, force: true }), TIMEOUT_MS);
 		mkdirSync(folder);
