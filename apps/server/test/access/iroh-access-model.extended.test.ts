@@ -59,7 +59,7 @@ async function hashesFor(name: string): Promise<string[]> {
 /** Fails if a ticket has given more than its issuer may read. Returns whether it has given samples. */
 function checkContent(source: string, issuer: string, text: string): boolean {
 	const { markers } = world;
-	expect(markers.leaks(source, text, markers.allowedFor(issuer))).toEqual([]);
+	expect(markers.leaks(source, text, markers.allowedFor(issuer, false, true))).toEqual([]);
 	return markers.find(text).some(([, { kind }]) => kind === "sample");
 }
 
