@@ -83,11 +83,12 @@ export class Outbox<Event extends object> {
 		const since = now - this.#polledAt + OVERLAP_MS;
 		for (let isMore = true; isMore;) {
 			await this.#mark();
+			// `clock_timestamp()` is volatile, so a comparison with it cannot use the index.
 			const events = await this.#kysely
 				.selectFrom("outbox")
 				.select(["id", "subject", "event"])
 				.where("topic", "=", topic)
-				.where(sql<boolean>`(not is_told or at > clock_timestamp() - ${since} * interval '1 ms')`)
+				.where(sql<boolean>`(not is_told or at > statement_timestamp() - ${since} * interval '1 ms')`)
 				.where(sql<boolean>`id <> all(${[...this.#known.keys()]}::uuid[])`)
 				.orderBy("at")
 				.limit(BATCH)
@@ -108,7 +109,7 @@ export class Outbox<Event extends object> {
 		const { numDeletedRows } = await this.#kysely
 			.deleteFrom("outbox")
 			.where("topic", "=", this.#context.topic)
-			.where(sql<boolean>`at < clock_timestamp() - ${RETENTION_MS} * interval '1 ms'`)
+			.where(sql<boolean>`at < statement_timestamp() - ${RETENTION_MS} * interval '1 ms'`)
 			.executeTakeFirst();
 		return Number(numDeletedRows);
 	}
