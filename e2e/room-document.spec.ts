@@ -220,9 +220,9 @@ test("an annotation counts as saved on this device only after the browser has co
 });
 
 /** Leaves a new user with a room that is closed, and has one saved and one unsaved annotation. Returns the room's ID. */
-async function annotateDuringOutage(page: Page, platform: Platform): Promise<string> {
-	await register(page, "Ida", "ida@example.org");
-	await signIn(page, "ida@example.org");
+async function annotateDuringOutage(page: Page, platform: Platform, email: string): Promise<string> {
+	await register(page, "Ida", email);
+	await signIn(page, email);
 	const created = await page.request.post("/api/rooms", {
 		data: { name: "Attic" },
 		headers: { origin: platform.url },
@@ -243,7 +243,7 @@ test("a sign-out first sends the annotations of a room that is no longer open", 
 	page,
 	platform,
 }) => {
-	const room = await annotateDuringOutage(page, platform);
+	const room = await annotateDuringOutage(page, platform, "ida@example.org");
 	let areSocketsBlocked = true;
 	await page.routeWebSocket(
 		/\/socket\//,
@@ -266,7 +266,7 @@ test("a sign-out first sends the annotations of a room that is no longer open", 
 });
 
 test("a sign-out warns about annotations that the server refuses", async ({ page, platform }) => {
-	const room = await annotateDuringOutage(page, platform);
+	const room = await annotateDuringOutage(page, platform, "ida@example.net");
 	await expect(
 		await page.request.delete(`/api/rooms/${room}`, { headers: { origin: platform.url } }),
 	).toBeOK();
