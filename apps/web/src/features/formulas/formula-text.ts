@@ -1,6 +1,6 @@
 import type { SensorSummary } from "@sensocto/protocol";
 import type { SavedFormula } from "../../api/formula-api.ts";
-import { signalLabels } from "../viewer/view/viewer-signals.ts";
+import { signalLabels } from "../../charts/readout/signal-labels.ts";
 
 /** A signal, or one field of a vector. */
 export interface InputSignal {

@@ -1,7 +1,7 @@
 import type { LinkLane, LiveLink } from "../../api/live-link-api.ts";
+import { signalLabels } from "../../charts/readout/signal-labels.ts";
 import { directory } from "../../stores/directory.svelte.ts";
 import { dateTimeText } from "../../text/date-text.ts";
-import { signalLabels } from "../viewer/view/viewer-signals.ts";
 
 /** Returns a lane's title, or else the names of its sensors and signals. */
 export function laneName({ signals, title }: LinkLane): string {

@@ -2,10 +2,10 @@
 import { VIEW_LIMITS } from "@sensocto/protocol";
 import { SvelteSet } from "svelte/reactivity";
 import { Attempt } from "../../api/attempt.svelte.ts";
+import { signalLabels } from "../../charts/readout/signal-labels.ts";
 import { defaultWindow } from "../../charts/trend/trend-window.ts";
 import PageHeader from "../../features/page-header/page-header.svelte";
 import { savedViews } from "../../features/viewer/saved/saved-views.svelte.ts";
-import { signalLabels } from "../../features/viewer/view/viewer-signals.ts";
 import { directory } from "../../stores/directory.svelte.ts";
 import { router } from "../../stores/navigation/router.svelte.ts";
 import { counted } from "../../text/counted.ts";

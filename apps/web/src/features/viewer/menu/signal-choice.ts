@@ -1,6 +1,6 @@
 import { type SensorSummary, type SignalId, signalKey } from "@sensocto/protocol";
+import { signalLabels } from "../../../charts/readout/signal-labels.ts";
 import { sentenceCase } from "../../../text/readable-name.ts";
-import { signalLabels } from "../view/viewer-signals.ts";
 
 /** A selectable signal. */
 export interface SignalChoice extends SignalId {

@@ -9,13 +9,14 @@ import {
 	type SignalId,
 	signalKey,
 } from "@sensocto/protocol";
-import { attributeLabel, catalogued } from "../../../charts/readout/primary-attribute.ts";
+import { catalogued } from "../../../charts/readout/primary-attribute.ts";
+import { signalLabels } from "../../../charts/readout/signal-labels.ts";
 import { componentToken, seriesStyle } from "../../../charts/series-color.ts";
 import { hasLabels } from "../../../charts/trend/data/signal-event.ts";
 import { distinctTokens } from "../../../charts/trend/line-style.ts";
 import { type PanelGroup, panelGroups } from "../../../charts/trend/panel-groups.ts";
 import { distinctNames } from "../../../stores/shown-names.ts";
-import { readableName, sentenceCase } from "../../../text/readable-name.ts";
+import { sentenceCase } from "../../../text/readable-name.ts";
 import { filteredUnit } from "../filter/filtered-unit.ts";
 import { isCard } from "./view.ts";
 
@@ -68,20 +69,6 @@ function shownGroups(groups: readonly PanelGroup[], hidden: readonly number[]): 
 		return components.length === 0 ? [] : { ...group, title, components };
 	});
 	return shown.length > 0 ? shown : groups;
-}
-
-/** Returns a distinct label for each attribute ID. Signals of one type are named after their IDs. */
-export function signalLabels(attributes: readonly AttributeSummary[]): Map<string, string> {
-	const byLabel = Map.groupBy(attributes, attributeLabel);
-	const labelOf = (attribute: AttributeSummary): string => {
-		const label = attributeLabel(attribute);
-		if (byLabel.get(label)?.length === 1) return label;
-		if (attribute.derived_from) return `${label} ${attribute.derived_from}`;
-		const words = readableName(attribute.attribute_id);
-		const namesType = !attribute.display_name && words.toLowerCase().includes(catalogued(attribute).type);
-		return namesType ? words : `${label} ${attribute.attribute_id}`;
-	};
-	return distinctNames(attributes.map((attribute) => [attribute.attribute_id, labelOf(attribute)]));
 }
 
 /** Returns the signals that exist in `sensors`, by key, with distinct names and colours. */
