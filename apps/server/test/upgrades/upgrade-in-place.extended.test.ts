@@ -83,7 +83,8 @@ async function expectUpgrade(folder: string, [command, ...args]: string[], upgra
 
 	// The database of an earlier release restarts while that release serves, so a request may be refused. Its handover
 	// also closes the connections that have not sent their first request.
-	expect(problems.filter((problem) => !/status 503|^slow-https?: /.test(problem))).toEqual([]);
+	const accepted = /status 503|^slow-https?: Error: socket hang up$/;
+	expect(problems.filter((problem) => !accepted.test(problem))).toEqual([]);
 	expect((await send("/api/rooms", { name: "After" })).status).toBe(201);
 	expect(JSON.stringify(await server.request("/api/rooms"))).toContain("Before");
 	expect(await problemsDuring(server, ports, "afterwards", async () => {})).toEqual([]);
