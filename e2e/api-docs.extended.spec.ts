@@ -7,7 +7,7 @@ test("the API reference runs requests and links to the error list", async ({ pag
 	await page.getByRole("button", { name: "get /api/search", exact: false }).first().click();
 	await page.getByPlaceholder("q", { exact: true }).fill("nothing at all");
 	await page.getByRole("button", { name: "Execute" }).click();
-	await expect(page.locator(".live-responses-table")).toContainText("sensors");
+	await expect(page.locator(".live-responses-table")).toContainText('"results": []');
 	const opened = page.waitForEvent("popup");
 	await page.getByRole("link", { name: "the list of errors" }).click();
 	await expect((await opened).getByRole("row", { name: /sensor_not_found 404/ })).toBeVisible();

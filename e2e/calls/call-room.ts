@@ -59,7 +59,6 @@ export class CallRoom {
 	readonly platform: Platform;
 	readonly host: Member;
 	readonly id: string;
-	readonly code: string;
 	readonly #browsers: Browser[] = [];
 	readonly #sockets: SensoctoSocket[] = [];
 	/** Uncaught errors of all pages. */
@@ -78,14 +77,13 @@ export class CallRoom {
 		const token = decodeURIComponent(session.cookies.get("sensocto.session_token")!);
 		const host = { session, token, id: (await session.get("/api/me")).body.user.id };
 		const { room } = (await session.post("/api/rooms", { name: "Breathing group" })).body;
-		return new CallRoom(platform, host, room.id, room.join_code);
+		return new CallRoom(platform, host, room.id);
 	}
 
-	private constructor(platform: Platform, host: Member, id: string, code: string) {
+	private constructor(platform: Platform, host: Member, id: string) {
 		this.platform = platform;
 		this.host = host;
 		this.id = id;
-		this.code = code;
 	}
 
 	/** The origin for browsers. A name under `localhost` makes a page on another host a secure context. */
@@ -108,7 +106,10 @@ export class CallRoom {
 	async guest(name: string): Promise<Member> {
 		const session = new BrowserSession(siteOf(this.platform));
 		const { token, user } = (await session.post("/api/auth/guest", { name })).body;
-		await session.post("/api/rooms/join", { code: this.code });
+		// Removing a member renews the code.
+		const { room } = (await this.host.session.get(`/api/rooms/${this.id}`)).body;
+		const { body, status } = await session.post("/api/rooms/join", { code: room.join_code });
+		if (status !== 200) throw new Error(`${name} could not join the room: ${JSON.stringify(body)}`);
 		return { session, token, id: user.id };
 	}
 
