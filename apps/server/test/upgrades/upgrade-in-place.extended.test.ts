@@ -82,8 +82,8 @@ async function expectUpgrade(folder: string, [command, ...args]: string[], upgra
 	});
 
 	// The database of an earlier release restarts while that release serves, so a request may be refused. Its handover
-	// also closes the connections that have not sent their first request.
-	const accepted = /status 503|^slow-https?: Error: socket hang up$/;
+	// also closes each new connection whose request it has not read yet. If the request has arrived, that is a reset.
+	const accepted = /status 503|^(slow-)?https?: Error: (socket hang up|read ECONNRESET)$/;
 	expect(problems.filter((problem) => !accepted.test(problem))).toEqual([]);
 	expect((await send("/api/rooms", { name: "After" })).status).toBe(201);
 	expect(JSON.stringify(await server.request("/api/rooms"))).toContain("Before");
