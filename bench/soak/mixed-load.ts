@@ -69,8 +69,14 @@ export class MixedLoad {
 	}
 
 	async #deleteRooms(url: string, minAgeMs: number): Promise<void> {
-		for (const { created_at, id } of (await api("GET", `${url}/api/rooms`)).rooms)
-			if (Date.now() - Date.parse(created_at) >= minAgeMs) await api("DELETE", `${url}/api/rooms/${id}`);
+		for (const { created_at, id } of (await api("GET", `${url}/api/rooms`)).rooms) {
+			if (Date.now() - Date.parse(created_at) < minAgeMs) continue;
+			await api("DELETE", `${url}/api/rooms/${id}`).catch(async (error: unknown) => {
+				// A request that has timed out can still delete the room.
+				const { rooms } = await api("GET", `${url}/api/rooms`);
+				if (rooms.some((room: { id: string }) => room.id === id)) throw error;
+			});
+		}
 	}
 
 	#repeat(name: string, everyMs: number, activity: (nodes: Nodes, serial: number) => Promise<void>): void {
