@@ -1,4 +1,5 @@
 import type { Page } from "@playwright/test";
+import { FULL_DELIVERY } from "@sensocto/protocol";
 import { BUSY } from "@sensocto/testkit";
 import { lobby, tileOf } from "./fixtures/lobby.ts";
 import { expect, test } from "./fixtures/test.ts";
@@ -72,6 +73,36 @@ test("a silent 100 Hz sensor is flagged within 2 s", async ({ page, device }) =>
 	expect((await left) - sensor.lastRecorded).toBeLessThanOrEqual(BUSY * 2000);
 	await expect(tileOf(page, "hundred-hertz")).toHaveAttribute("data-state", "stale");
 	await expect(tileOf(page, "hundred-hertz").getByTestId("tile-value")).toContainText("—");
+});
+
+test("the lobby blames no sensor while the server suspends the list for a slow connection", async ({
+	page,
+	device,
+}) => {
+	const sensor = await device({ id: "unblamed", attributes: { temperature: TEMPERATURE } });
+	sensor.play("temperature", (index) => 20 + (index % 10) / 10);
+	let isSuspended = false;
+	let sendNotice = (_reason: string | null): void => {};
+	await page.routeWebSocket("**/socket/websocket*", (socket) => {
+		socket.connectToServer().onMessage((message) => {
+			const [joinRef, , topic, event] = typeof message === "string" ? JSON.parse(message) : [];
+			if (event === "directory")
+				sendNotice = (reason) =>
+					socket.send(JSON.stringify([joinRef, null, topic, "delivery", { ...FULL_DELIVERY, reason }]));
+			if (!isSuspended || (event !== "directory" && event !== "delivery")) socket.send(message);
+		});
+	});
+	await page.goto(lobby("unblamed"));
+	await expect(tileOf(page, "unblamed")).toHaveAttribute("data-state", "live");
+	isSuspended = true;
+	sendNotice("your connection");
+	await expect(page.getByTestId("delivered")).toContainText("your connection");
+	// The listed value is stale after 3 s, and the lobby checks every 2 s.
+	await page.waitForTimeout(7_000);
+	await expect(page.getByTestId("needs-attention")).toHaveCount(0);
+	// On a good connection, a list without new values means that the sensor is silent.
+	sendNotice(null);
+	await expect(page.getByTestId("needs-attention")).toContainText("no temperature for");
 });
 
 test("a sensor without values is labelled as unknown", async ({ page, device }) => {

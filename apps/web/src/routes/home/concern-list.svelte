@@ -23,6 +23,7 @@ import { directory } from "../../stores/directory.svelte.ts";
 import { pulse } from "../../stores/pulse.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
 import { staleness } from "../../stores/staleness.svelte.ts";
+import { delivery } from "../../stores/streams/delivery.svelte.ts";
 import { counted } from "../../text/counted.ts";
 import { concerns } from "../../tiles/attention-list.ts";
 import { dismissed } from "../../tiles/dismissed.svelte.ts";
@@ -67,7 +68,7 @@ const paused = $derived(followed.filter(isPausedNow).map(({ name }) => name));
 const lines = $derived.by(() => {
 	void slow;
 	const nowMs = session.calendarNow();
-	const found = concerns(sensors, nowMs, session.delayMs);
+	const found = concerns(sensors, nowMs, delivery.directoryDelayMs);
 	return attentionItems(thresholds.all ?? [], found, (id) => directory.get(id), people).filter(
 		({ key }) => !dismissed.has(key) && !snoozed.has(key, nowMs),
 	);

@@ -5,6 +5,7 @@ import { recentAlerts } from "../../stores/alerts/alert-list.ts";
 import { alerts } from "../../stores/alerts/alerts.svelte.ts";
 import { pulse } from "../../stores/pulse.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
+import { delivery } from "../../stores/streams/delivery.svelte.ts";
 import { concerns } from "../../tiles/attention-list.ts";
 import FoldList from "./fold-list.svelte";
 
@@ -15,7 +16,7 @@ const slow = $derived(Math.floor(pulse.tick / 8));
 const lines = $derived.by(() => {
 	void slow;
 	const now = session.serverNow();
-	const silent = concerns(sensors, now, session.delayMs).filter(({ kind }) => kind !== "battery");
+	const silent = concerns(sensors, now, delivery.directoryDelayMs).filter(({ kind }) => kind !== "battery");
 	return recentAlerts(alerts.all, now, new Set(silent.map(({ sensorId }) => sensorId)))
 		.map((group) => ({ group, now, key: group.alert.id }))
 		.sort((a, b) => Number(b.group.held) - Number(a.group.held));

@@ -4,6 +4,7 @@ import { isRecording } from "../../charts/trend/data/is-recording.ts";
 import { sensorHref } from "../../stores/navigation/route-match.ts";
 import { pulse } from "../../stores/pulse.svelte.ts";
 import { session } from "../../stores/session.svelte.ts";
+import { delivery } from "../../stores/streams/delivery.svelte.ts";
 import { concerns } from "../../tiles/attention-list.ts";
 import DeliveryBadge from "./delivery-badge.svelte";
 
@@ -15,6 +16,7 @@ const found = $derived.by(() => {
 	return concerns(
 		sensors.filter((sensor) => !isRecording(sensor)),
 		session.serverNow(),
+		delivery.directoryDelayMs,
 	);
 });
 const slow = $derived(Math.floor(pulse.tick / 8));

@@ -12,6 +12,7 @@ import { RateMeter } from "./rate-meter.ts";
 class Delivery {
 	#notice = $state.raw(FULL_DELIVERY);
 	#chosen = $state<DeliveryChoice>("auto");
+	#listedAt = localTime();
 	readonly #frames = new RateMeter(localTime);
 	readonly #samples = new RateMeter(localTime);
 
@@ -22,6 +23,9 @@ class Delivery {
 		// Each join starts at full rate. The server sends a notice if that changes.
 		session.viewer.channel.onJoin(() => {
 			this.#notice = FULL_DELIVERY;
+		});
+		session.viewer.onDirectory(() => {
+			this.#listedAt = localTime();
 		});
 		session.viewer.onBatch((batch) => {
 			if (batch.seed) return;
@@ -60,6 +64,12 @@ class Delivery {
 	get slowed(): boolean {
 		pulse.tick;
 		return this.#notice.reason !== null || isThrottled({ windowMs: streams.longestWindowMs });
+	}
+
+	/** Delay of the sensor list, in ms. The server suspends its updates for a tab that does not keep up. */
+	get directoryDelayMs(): number {
+		const isBehind = this.#notice.reason === "your connection";
+		return session.delayMs + (isBehind ? localTime() - this.#listedAt : 0);
 	}
 
 	/** The delivery rate that the user selected. */
