@@ -111,6 +111,16 @@ it("adds a latecomer to a recording, stores a guest's first samples, and keeps t
 	expect(await host.status("/api/sensors/late/past")).toBe(404);
 });
 
+it("describes a paused sensor without signals if it sent nothing while it was shared", async () => {
+	const guest = await Caller.guest(server);
+	const { id, path } = await host.room(guest);
+	await share(guest, path, "mute");
+	await guest.ok("PATCH", `/api/sensors/mute/rooms/${id}`, { paused: true });
+	// An export waits until the earlier value is stored.
+	await guest.ok("GET", "/api/export?sensors=mute");
+	expect((await host.ok("GET", "/api/sensors/mute/past")).sensor.attributes).toEqual([]);
+});
+
 it.each([
 	["host", { heartrate: 95 }, 2],
 	["host", { respiration: 0.5 }, 1],

@@ -227,7 +227,10 @@ export async function sensorRoutes(app: TypedApp, context: SensorRoutesContext):
 			const summary = await findSensor(id);
 			if (summary === undefined) throw new SensoctoError("sensor_not_found", { sensor_id: id });
 			const until = readableRanges(identity, context.ownership.resource(id)).at(-1)?.to;
-			const opened = until === undefined ? undefined : await context.opener.openForCopy(identity, id);
+			const opened =
+				until === undefined
+					? undefined
+					: await context.opener.openForCopy(identity, id).catch(unlessUnshared);
 			const attributeIds = opened?.signals.map(({ attributeId }) => attributeId) ?? [];
 			return { sensor: withOnlyPast(summary, attributeIds, Number.isFinite(until) ? until! : null) };
 		},
@@ -309,4 +312,9 @@ export async function sensorRoutes(app: TypedApp, context: SensorRoutesContext):
 			};
 		},
 	);
+}
+
+/** A sensor that sent nothing while it was shared has a shared period on the server's clock, but none on its own. */
+function unlessUnshared(error: unknown): undefined {
+	if (!(error instanceof SensoctoError && error.code === "history_not_shared")) throw error;
 }

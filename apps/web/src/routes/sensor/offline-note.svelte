@@ -24,13 +24,15 @@ const seen = $derived(sensor.last_seen_at);
 				still available.
 			{/if}
 		</span>
-		<button
-			type="button"
-			class="btn"
-			data-testid="show-last"
-			onclick={() => axis.pan(seen - unconfirmedMs(sensor) + axis.windowMs * 0.1 - axis.span().toMs)}
-		>
-			Show the last samples
-		</button>
+		{#if sensor.attributes.length > 0}
+			<button
+				type="button"
+				class="btn"
+				data-testid="show-last"
+				onclick={() => axis.pan(seen - unconfirmedMs(sensor) + axis.windowMs * 0.1 - axis.span().toMs)}
+			>
+				Show the last samples
+			</button>
+		{/if}
 	</p>
 {/if}

@@ -147,6 +147,8 @@ $effect(() => (isEmpty ? dwell(id) : undefined));
 				{#if sensor.refusal}
 					All data from this sensor has been rejected so far; see the error above. Its signals appear here
 					after the first valid value.
+				{:else if sensor.only_past}
+					None of this sensor's samples are shared with you.
 				{:else}
 					The sensor is connected but has not declared or sent any signals. They appear here after the first
 					measurement.
