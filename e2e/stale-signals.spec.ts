@@ -75,36 +75,6 @@ test("a silent 100 Hz sensor is flagged within 2 s", async ({ page, device }) =>
 	await expect(tileOf(page, "hundred-hertz").getByTestId("tile-value")).toContainText("—");
 });
 
-test("the lobby blames no sensor while the server suspends the list for a slow connection", async ({
-	page,
-	device,
-}) => {
-	const sensor = await device({ id: "unblamed", attributes: { temperature: TEMPERATURE } });
-	sensor.play("temperature", (index) => 20 + (index % 10) / 10);
-	let isSuspended = false;
-	let sendNotice = (_reason: string | null): void => {};
-	await page.routeWebSocket("**/socket/websocket*", (socket) => {
-		socket.connectToServer().onMessage((message) => {
-			const [joinRef, , topic, event] = typeof message === "string" ? JSON.parse(message) : [];
-			if (event === "directory")
-				sendNotice = (reason) =>
-					socket.send(JSON.stringify([joinRef, null, topic, "delivery", { ...FULL_DELIVERY, reason }]));
-			if (!isSuspended || (event !== "directory" && event !== "delivery")) socket.send(message);
-		});
-	});
-	await page.goto(lobby("unblamed"));
-	await expect(tileOf(page, "unblamed")).toHaveAttribute("data-state", "live");
-	isSuspended = true;
-	sendNotice("your connection");
-	await expect(page.getByTestId("delivered")).toContainText("your connection");
-	// The listed value is stale after 3 s, and the lobby checks every 2 s.
-	await page.waitForTimeout(7_000);
-	await expect(page.getByTestId("needs-attention")).toHaveCount(0);
-	// On a good connection, a list without new values means that the sensor is silent.
-	sendNotice(null);
-	await expect(page.getByTestId("needs-attention")).toContainText("no temperature for");
-});
-
 test("a sensor without values is labelled as unknown", async ({ page, device }) => {
 	await device({ id: "wordless", attributes: { temperature: TEMPERATURE } });
 	await page.goto(lobby("wordless"));
@@ -128,4 +98,41 @@ test("a tile shows the measured and the declared rate while the rate is reduced"
 	every = true;
 	await expect(note).toHaveText(/^(4\d|5\d|60) Hz ·/);
 	await expect(page.getByTestId("delivered")).toContainText("full rate");
+});
+
+test.describe("without the sensors of other tests", () => {
+	// The lobby also reports the offline sensors that its filter hides.
+	test.use({ settings: {} });
+
+	test("the lobby blames no sensor while the server suspends the list for a slow connection", async ({
+		page,
+		device,
+	}) => {
+		const sensor = await device({ id: "unblamed", attributes: { temperature: TEMPERATURE } });
+		sensor.play("temperature", (index) => 20 + (index % 10) / 10);
+		let isSuspended = false;
+		let sendNotice = (_label: string): void => {};
+		await page.routeWebSocket("**/socket/websocket*", (socket) => {
+			socket.connectToServer().onMessage((message) => {
+				const [joinRef, , topic, event] = typeof message === "string" ? JSON.parse(message) : [];
+				if (event === "directory")
+					sendNotice = (label) => {
+						const notice = { ...FULL_DELIVERY, label, reason: "your connection" };
+						socket.send(JSON.stringify([joinRef, null, topic, "delivery", notice]));
+					};
+				if (!isSuspended || (event !== "directory" && event !== "delivery")) socket.send(message);
+			});
+		});
+		await page.goto(lobby("unblamed"));
+		await expect(tileOf(page, "unblamed")).toHaveAttribute("data-state", "live");
+		isSuspended = true;
+		sendNotice("paused");
+		await expect(page.getByTestId("delivered")).toContainText("your connection");
+		// The listed value is stale after 3 s, and the lobby checks every 2 s.
+		await page.waitForTimeout(7_000);
+		await expect(page.getByTestId("needs-attention")).toHaveCount(0);
+		// A slowed connection still gets the list, so a list without new values means that the sensor is silent.
+		sendNotice("low");
+		await expect(page.getByTestId("needs-attention")).toContainText("no temperature for");
+	});
 });

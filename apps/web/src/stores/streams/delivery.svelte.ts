@@ -66,10 +66,11 @@ class Delivery {
 		return this.#notice.reason !== null || isThrottled({ windowMs: streams.longestWindowMs });
 	}
 
-	/** Delay of the sensor list, in ms. The server suspends its updates for a tab that does not keep up. */
+	/** Delay of the sensor list, in ms. The server may suspend its updates while it has paused a congested connection. */
 	get directoryDelayMs(): number {
-		const isBehind = this.#notice.reason === "your connection";
-		return session.delayMs + (isBehind ? localTime() - this.#listedAt : 0);
+		const { label, reason } = this.#notice;
+		const isStalled = label === "paused" && reason === "your connection";
+		return session.delayMs + (isStalled ? localTime() - this.#listedAt : 0);
 	}
 
 	/** The delivery rate that the user selected. */
