@@ -73,8 +73,15 @@ test("a recording replays without its deleted sensor, and deleting it allows a n
 	await send("twice-stays");
 	await platform.api("/api/sensors/twice-goes", "DELETE");
 
+	// Other tests record the lobby of the same server.
+	const { recordings } = await platform.api<{ recordings: { id: string; sensors: string[] }[] }>(
+		"/api/recordings",
+	);
+	const { id } = recordings.find(({ sensors }) => sensors.includes("twice-stays"))!;
+	await platform.api(`/api/recordings/${id}`, "PATCH", { name: "Twice" });
+
 	const other = await page.context().newPage();
-	await other.goto("/recordings?q=Lobby");
+	await other.goto("/recordings?q=Twice");
 	await other.getByTestId("play-live").click();
 	await other.getByTestId("play-live-loop").check();
 	await other.getByTestId("play-live-start").click();
