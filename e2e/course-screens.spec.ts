@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import type { Page } from "@playwright/test";
 import { graveFindings } from "./fixtures/axe-violations.ts";
 import { Course, phoneOf, practised, practisedEightWeeks } from "./fixtures/course.ts";
@@ -44,6 +45,11 @@ test("eight weeks fit one screen and one sheet, which has only what its reader m
 	await course.meet(9, [client, other]);
 	await course.meet(2, [other]);
 	await client.send("PUT", "me/practice-plan", { minutes: 3, days_per_week: 4, rhythm: null });
+	// The page has the default plan until this response arrives, and must not print it.
+	await client.page.route("**/api/me/practice-plan", async (route) => {
+		await sleep(3_000);
+		await route.continue();
+	});
 
 	for (const [reader, plan] of [
 		[client.page, /Plan: 3 minutes.*4 days/],

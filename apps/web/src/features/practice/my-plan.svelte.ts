@@ -27,6 +27,7 @@ export class MyPlan {
 	readonly #key: string;
 	#saved = $state.raw<Saved>({ plan: null, host_plans: [], resonance: { rate: null } });
 	#problem = $state("");
+	#isLoading = $state(true);
 	/** Requests run in order, so that the last change is stored last. */
 	#requests = Promise.resolve();
 
@@ -68,6 +69,11 @@ export class MyPlan {
 	/** Why the server has not stored the last change; empty if it has. */
 	get problem(): string {
 		return this.#problem;
+	}
+
+	/** Whether the first request for the plan has yet to succeed or fail. */
+	get isLoading(): boolean {
+		return this.#isLoading;
 	}
 
 	/** Sets the person's own plan. It applies immediately. */
@@ -122,6 +128,8 @@ export class MyPlan {
 				// A change is sent again with the next refresh, so a missing connection needs no message.
 				const { message, status } = ApiError.from(error);
 				this.#problem = unsent !== undefined && status >= 400 && status < 500 ? message : "";
+			} finally {
+				this.#isLoading = false;
 			}
 		});
 	}

@@ -59,6 +59,7 @@ const isOwn = $derived(personId === person.me?.id);
 const mine = $derived(isOwn ? new MyPlan(personId) : undefined);
 $effect(() => mine?.keepCurrent());
 const plan = $derived(mine ? { ...mine.plan, rhythm: mine.rhythm } : hosted?.plan);
+const isLoading = $derived((!meetings.value && !meetings.error) || mine?.isLoading === true);
 
 const pauses = $derived(hosted?.practice_pauses ?? []);
 const joined = $derived(meetings.value?.filter(({ attendees }) => attendees?.includes(personId)) ?? []);
@@ -143,9 +144,7 @@ function daysTitle(): string {
 	{@render children()}
 	<div class="hstack justify-between gap-3">
 		<p class="text-caption">Results are no measure of health.</p>
-		<button type="button" class="btn" disabled={!meetings.value && !meetings.error} onclick={() => print()}>
-			Print
-		</button>
+		<button type="button" class="btn" disabled={isLoading} onclick={() => print()}>Print</button>
 	</div>
 </div>
 <p class="remark not-print:hidden">
